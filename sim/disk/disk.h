@@ -109,6 +109,8 @@ struct DiskFault {
     std::optional<Distribution> read{};
     std::optional<Distribution> write{};
     std::optional<Distribution> flush{};
+    // A journal commit that begins from then on is no longer slow, even if it was requested before.
+    Instant planned_end{Instant::never()};
     std::optional<std::uint64_t> bandwidth{};  // Bytes per second; the least counts.
     // What begins meanwhile completes when the last stall is gone, and nothing is written back.
     // What began before completes when it was said to.
@@ -353,6 +355,7 @@ private:
     // The disk's quality and its faults, taken together.
     struct Conditions {
         Distribution read, write, flush;
+        Instant flush_recovery{Instant::never()};  // The end of the faults that set `flush`.
         std::uint64_t bandwidth{0};
         std::uint64_t room{0};
         Ratio read_errors, write_errors, flush_errors, flush_lies;

@@ -110,6 +110,8 @@ Instant Disk::Device::commit(Instant now, Instant ready, Duration latency)
     if (next != commits.end())
         return next->ends;
     Instant const begins = commits.empty() ? ready : std::max(ready, commits.back().ends);
+    if (begins >= conditions.flush_recovery)
+        latency = Duration{std::max<std::int64_t>(quality.flush.lowest(), 0)};
     commits.push_back({begins, begins + latency});
     committing += latency;
     return commits.back().ends;

@@ -50,6 +50,7 @@ void Disk::Device::refresh_conditions()
     all.flush = quality.flush;
     all.bandwidth = quality.bandwidth;
     all.room = quality.capacity == 0 ? unlimited : quality.capacity;
+    std::optional<Instant> flush_recovery;
     for (Fault const& fault : faults) {
         DiskFault const& is = fault.is;
         if (is.of_part()) {
@@ -59,6 +60,8 @@ void Disk::Device::refresh_conditions()
         all.read = is.read.value_or(all.read);
         all.write = is.write.value_or(all.write);
         all.flush = is.flush.value_or(all.flush);
+        if (is.flush)
+            flush_recovery = std::max(flush_recovery.value_or(Instant{}), is.planned_end);
         std::uint64_t const bandwidth = is.bandwidth.value_or(0);
         if (bandwidth != 0 && (all.bandwidth == 0 || bandwidth < all.bandwidth))
             all.bandwidth = bandwidth;
@@ -72,6 +75,7 @@ void Disk::Device::refresh_conditions()
         all.stalled = all.stalled || is.stalled;
         all.gone = all.gone || is.gone;
     }
+    all.flush_recovery = flush_recovery.value_or(Instant::never());
     frozen = all.stalled || all.gone;
     conditions = std::move(all);
 }

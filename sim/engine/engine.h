@@ -270,7 +270,7 @@ public:
     std::size_t messages_under_way() const { return messages_.size() - free_count_; }
 
 private:
-    enum class ProcessEvent : std::uint8_t { start, shutdown, backlog, worked };
+    enum class ProcessEvent : std::uint8_t { start, shutdown, backlog, worked, halted };
     static constexpr bool has_machines = !std::is_same_v<Machine, NoMachine>;
     static constexpr bool measures = requires(Message const& message) { Model::measure(message); };
     static constexpr std::uint32_t no_work = UINT32_MAX;
@@ -321,6 +321,7 @@ private:
         bool has_begun{false};       // This incarnation has been given its start.
         bool backlog_is_due{false};  // An event that takes from the backlog is in the agenda.
         bool has_true_clock{true};   // As its host says.
+        bool has_sockets{false};     // It is down, but its sockets are still open.
         std::uint32_t incarnation{0};
         std::uint32_t work{no_work};  // Into works_, if it has a machine.
         Timers timers;
@@ -442,7 +443,8 @@ private:
     void arm(Node& node, Timer timer, Duration delay);
     void schedule_timer(NodeId node, std::uint32_t slot);
     inline void schedule_timer(NodeId node, Timers::Slot& slot, std::uint32_t number, Instant when);
-    void die(NodeId node);
+    void die(NodeId node, Duration socket_delay = {});
+    void close_sockets(Node& node);
     [[noreturn]] void fail(BrokenLaw const& law) const;
     void add_free_message()
     {

@@ -135,8 +135,9 @@ void Engine<Model>::on_process_event(Event const& event)
 {
     NodeId const id{event.node};
     Node& node = nodes_[id.value];
+    bool const is_halt = static_cast<ProcessEvent>(event.aux) == ProcessEvent::halted;
     if (static_cast<std::uint32_t>(event.payload) != node.incarnation ||
-        node.state == ProcessState::down)
+        (node.state == ProcessState::down && !is_halt))
         return;
     Input input;
     switch (static_cast<ProcessEvent>(event.aux)) {
@@ -162,6 +163,9 @@ void Engine<Model>::on_process_event(Event const& event)
         break;
     case ProcessEvent::worked:
         on_worked(id, static_cast<std::uint32_t>(event.payload >> 32));
+        break;
+    case ProcessEvent::halted:
+        close_sockets(node);
         break;
     }
 }

@@ -17,6 +17,7 @@ void Engine<Model>::start(NodeId id)
     Node& node = nodes_[id.value];
     if (node.state != ProcessState::down || !has_power(node.host))
         return;
+    close_sockets(node);
     ++node.incarnation;
     node.state = ProcessState::running;
     node.process =
@@ -38,7 +39,7 @@ void Engine<Model>::crash(NodeId id)
 }
 
 template <class Model>
-void Engine<Model>::die(NodeId id)
+void Engine<Model>::die(NodeId id, Duration socket_delay)
 {
     Node& node = nodes_[id.value];
     ++disturbances_;
@@ -54,9 +55,25 @@ void Engine<Model>::die(NodeId id)
         works_[node.work].clear();
     }
     std::erase_if(stalled_, [&](Stalled const& item) { return item.node == id; });
-    network_.process_died(agenda_, chance_, id);
-    free_dropped();
+    node.has_sockets = true;
+    if (socket_delay > Duration{}) {
+        network_.process_halted(agenda_, chance_, id);
+        free_dropped();
+        agenda_.schedule(now() + socket_delay, EventKind::process,
+                         static_cast<std::uint8_t>(ProcessEvent::halted), id, node.incarnation);
+    } else {
+        close_sockets(node);
+    }
     hosts_[node.host.value].disk.process_died(now());
+}
+
+template <class Model>
+void Engine<Model>::close_sockets(Node& node)
+{
+    if (!std::exchange(node.has_sockets, false))
+        return;
+    network_.process_died(agenda_, chance_, node.id);
+    free_dropped();
 }
 
 template <class Model>

@@ -27,9 +27,20 @@ bool Engine<Model>::waits_in_line(NodeId node, Wish const& wish) const
     return false;
 }
 
-// After a disk error nothing is said that the disk should have kept: a request is not sent, and
-// instead of an answer the connection is closed, so that nobody waits for it. Makes the wish what
-// it becomes; false when nothing is left of it.
+// A model can define report_disk_error(Message&), which turns a response into an error response and
+// returns true. Such a response is still sent after a disk error.
+template <class Message>
+bool becomes_error_response(Wish const& wish, Message* message)
+{
+    if constexpr (requires { report_disk_error(*message); })
+        return wish.kind == WishKind::reply && report_disk_error(*message);
+    else
+        return false;
+}
+
+// After a disk error nothing else is said that the disk should have kept: a request is not sent,
+// and instead of an answer the connection is closed, so that nobody waits for it. Makes the wish
+// what it becomes; false when nothing is left of it.
 template <class Model>
 bool Engine<Model>::survives_disk_error(Wish& wish)
 {
@@ -83,7 +94,9 @@ void Engine<Model>::remove_disk_fault(HostId host, std::uint32_t fault)
             waits = false;
         }
         if (item.held == 0) {
-            if (!failed_files_.empty() && !survives_disk_error(item.wish))
+            if (!failed_files_.empty() &&
+                !becomes_error_response(item.wish, item.message ? &*item.message : nullptr) &&
+                !survives_disk_error(item.wish))
                 continue;
             if (item.wish.kind == WishKind::hang_up)
                 item.message.reset();

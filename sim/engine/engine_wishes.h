@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "sim/engine/engine.h"
+#include "sim/engine/engine_stalls.h"
 
 namespace odradek::sim {
 
@@ -56,8 +57,12 @@ void Engine<Model>::carry_out_wishes(Node& node)
             node.client_watch = wish.timer;
             break;
         case WishKind::exit:
-            die(id);
+            die(id, wish.delay);
             return;
+        case WishKind::close_connections:
+            network_.close_connections(agenda_, chance_, id);
+            on_client_gone(id);
+            break;
         case WishKind::send:
         case WishKind::reply:
         case WishKind::tell:
@@ -80,11 +85,12 @@ void Engine<Model>::carry_out_wishes(Node& node)
 template <class Model>
 void Engine<Model>::carry_out_after_disk(NodeId node, Wish wish, Instant ready, bool waits)
 {
-    if (!failed_files_.empty() && !survives_disk_error(wish))
-        return;
     bool const has_message =
         wish.kind == WishKind::send || wish.kind == WishKind::reply || wish.kind == WishKind::tell;
     Message* const message = has_message ? &out_.messages()[wish.index] : nullptr;
+    if (!failed_files_.empty() && !becomes_error_response(wish, message) &&
+        !survives_disk_error(wish))
+        return;
     if (waits || (!stalled_.empty() && waits_in_line(node, wish)))
         stall(node, wish, 0, message);
     else

@@ -121,6 +121,7 @@ enum class WishKind : std::uint8_t {
     read,
     load,
     exit,
+    close_connections,
     park,
     unpark,          // As the client.
     unpark_request,  // As the server.
@@ -150,7 +151,7 @@ struct Wish {
     std::uint32_t index{0};  // what is sent: into messages(); append, replace, rename: blobs();
                              // park: bytes of the answer; flush: the further flushes
     RequestId request;       // reply, tell, finish, hang_up, mute, and of parked requests
-    // arm: on the process's own clock; park: how long each answer waits; mute: so long
+    // arm: on the process's own clock; park: how long each answer waits; mute, exit: so long
     Duration delay;
     // truncate: how many stay; read, load: bytes; park: bytes of the request
     std::uint64_t extents{0};
@@ -189,6 +190,8 @@ public:
     // The request needs no answer (acks=0): go on to the next of that connection.
     void finish(RequestId request) { add(WishKind::finish).request = request; }
     void hang_up(RequestId request) { add(WishKind::hang_up).request = request; }
+    // Closes the connections of the ports that Env::set_listening() has closed. Waits for no disk.
+    void close_connections() { add(WishKind::close_connections); }
     // For the rest of this incarnation, `timer` fires whenever a connection from a client may have
     // ended. Env::is_open() identifies the connection.
     void watch_clients(Timer timer) { add(WishKind::watch_clients).timer = timer; }
@@ -319,6 +322,8 @@ public:
     // The process ends here, in order or halting; later wishes do not count. Nothing is waited for:
     // what was to leave after disk work is not sent. Who wants that, exits when it is done.
     void exit() { add(WishKind::exit); }
+    // Like exit(), but the sockets stay open for `delay`, and nothing reads from them.
+    void halt(Duration delay) { add(WishKind::exit).delay = delay; }
 
     // -- The story
 

@@ -25,6 +25,15 @@ bool Network::is_port_open(Connection const& connection) const
            (connection.channel < 32 && (server.other_port >> connection.channel & 1U) != 0);
 }
 
+void Network::close_connections(Agenda& agenda, Chance& chance, NodeId server)
+{
+    for (std::uint32_t index = 0; index < connections_.size(); ++index)
+        if (Connection const& connection = connections_[index];
+            connection.in_use && connection.nodes[at(End::server)] == server &&
+            connection.ends[at(End::server)] == EndState::open && !is_port_open(connection))
+            close_end(agenda, chance, index, End::server, agenda.now());
+}
+
 // The open connections above the server's limit, starting with the one that was idle longest.
 std::vector<RequestId> Network::excess(NodeId server) const
 {

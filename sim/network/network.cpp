@@ -240,14 +240,26 @@ void Network::process_died(Agenda& agenda, Chance& chance, NodeId node)
                 end_died(agenda, chance, index, end);
 }
 
-void Network::end_died(Agenda& agenda, Chance& chance, std::uint32_t index, End end)
+void Network::process_halted(Agenda& agenda, Chance& chance, NodeId node)
 {
-    Connection& connection = connections_[index];
-    EndState const state = connection.ends[at(end)];
-    if (state == EndState::none || state == EndState::gone)
-        return;
+    nodes_[node.value].is_paused = true;
+    for (std::uint32_t index = 0; index < connections_.size(); ++index)
+        for (End const end : {End::client, End::server}) {
+            Connection const& connection = connections_[index];
+            if (!connection.in_use || connection.nodes[at(end)] != node)
+                continue;
+            if (connection.ends[at(end)] == EndState::open)
+                cut_unsent(agenda, chance, index, end);
+            else
+                end_died(agenda, chance, index, end);
+        }
+}
+
+// Drops the messages that would have left later. Returns whether there were any.
+bool Network::cut_unsent(Agenda& agenda, Chance& chance, std::uint32_t index, End end)
+{
     end_parking(agenda, chance, index);
-    Lane& lane = connection.lanes[at(end)];
+    Lane& lane = connections_[index].lanes[at(end)];
     Instant const now = agenda.now();
     bool const has_cut = segments_.cut(
         lane.under_way, [now](Segment const& segment) { return segment.departure > now; });
@@ -255,10 +267,19 @@ void Network::end_died(Agenda& agenda, Chance& chance, std::uint32_t index, End 
         lane.last_departure = now;
         lane.last_arrival = lane.under_way.empty() ? now : segments_[lane.under_way.last].arrival;
     }
+    return has_cut;
+}
+
+void Network::end_died(Agenda& agenda, Chance& chance, std::uint32_t index, End end)
+{
+    EndState const state = connections_[index].ends[at(end)];
+    if (state == EndState::none || state == EndState::gone)
+        return;
+    bool const has_cut = cut_unsent(agenda, chance, index, end);
     if (state != EndState::closed)
-        close_end(agenda, chance, index, end, now);
+        close_end(agenda, chance, index, end, agenda.now());
     else if (has_cut)  // Its fin among them.
-        send_fin(agenda, chance, index, end, now);
+        send_fin(agenda, chance, index, end, agenda.now());
 }
 
 void Network::host_lost_power(Agenda& agenda, HostId host)

@@ -144,6 +144,7 @@ public:
     // A process listens from its start. Otherwise new connections are refused; open ones stay.
     // `other_port` has a bit for each channel that connects to a second port, which remains open.
     void set_listening(NodeId server, bool is_listening, std::uint32_t other_port = 0);
+    void close_connections(Agenda&, Chance&, NodeId server);  // Those of its closed port.
     // What the server has open beyond its rules; first what has said nothing for longest.
     std::vector<RequestId> excess(NodeId server) const;
     // Whom a server has closed, or lets wait, since somebody asked last.
@@ -213,6 +214,8 @@ public:
     // Is nothing wrong with the request's connection, so that rounds that are not made would be
     // like those that were: both ends and hosts there, no fault, no loss on the way?
     bool may_park(RequestId request) const;
+    // For a client that cannot handle on_parked().
+    void refuse_parking(NodeId client) { nodes_[client.value].refuses_parking = true; }
     void park(Agenda&, Chance&, NodeId server, RequestId request, Parking const& parking);
     // How far a parked request is now; also one that was unparked at this instant. Nothing for any
     // other.
@@ -250,6 +253,8 @@ public:
     // The kernel closes the dead process's sockets: peers learn after the link's latency. What the
     // process would have sent after `now` (it waited for its disk) is not sent.
     void process_died(Agenda&, Chance&, NodeId node);
+    // The process has ended, but its sockets stay open until process_died().
+    void process_halted(Agenda&, Chance&, NodeId node);
     // Nobody is told anything; peers find out by silence, or by a reset when the host is back.
     void host_lost_power(Agenda&, HostId host);
     void host_has_power(HostId host);
@@ -402,6 +407,7 @@ private:
         bool is_paused{false};
         bool computes{false};
         bool is_listening{false};
+        bool refuses_parking{false};
         std::uint32_t other_port{0};
         std::vector<BufferRule> buffers;
         AcceptRules accepts;
@@ -530,6 +536,7 @@ private:
 
     void break_both(Agenda&, std::uint32_t index, DisconnectReason reason);
     void close_end(Agenda&, Chance&, std::uint32_t index, End end, Instant earliest);
+    bool cut_unsent(Agenda&, Chance&, std::uint32_t index, End end);
     void end_died(Agenda&, Chance&, std::uint32_t index, End end);
     void end_lost_power(Agenda&, std::uint32_t index, End end);
     void forget_end(Instant now, std::uint32_t index, End end);

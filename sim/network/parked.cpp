@@ -19,6 +19,7 @@ bool Network::may_park(RequestId request) const
         connection.ends[at(End::client)] != EndState::open ||
         connection.ends[at(End::server)] != EndState::open || !connection.unread.empty() ||
         nodes_[request.client.value].is_paused || nodes_[request.client.value].computes ||
+        nodes_[request.client.value].refuses_parking || nodes_[request.client.value].balancer ||
         nodes_[connection.nodes[at(End::server)].value].computes)
         return false;
     for (End const end : {End::client, End::server}) {

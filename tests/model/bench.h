@@ -98,6 +98,7 @@ struct Bench {
             case sim::WishKind::load:
             case sim::WishKind::mute:
             case sim::WishKind::watch_clients:
+            case sim::WishKind::close_connections:
             case sim::WishKind::park:
             case sim::WishKind::unpark:
             case sim::WishKind::unpark_request:

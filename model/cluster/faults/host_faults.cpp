@@ -34,7 +34,7 @@ std::vector<std::string> paths_of(Action const& action, NodeId node, Situation c
 }  // namespace
 
 std::vector<DiskFault> add_disk_faults(Engine& engine, Action const& action, NodeId node,
-                                       Situation const& cluster)
+                                       sim::Instant planned_end, Situation const& cluster)
 {
     sim::DiskFault fault;
     if (auto const* details = std::get_if<DiskDetails>(&action.with))
@@ -46,6 +46,7 @@ std::vector<DiskFault> add_disk_faults(Engine& engine, Action const& action, Nod
         fault.full = true;
     else
         fault.gone = true;
+    fault.planned_end = planned_end;
     std::vector<DiskFault> faults;
     for (std::string& path : paths_of(action, node, cluster)) {
         fault.under = std::move(path);

@@ -17,7 +17,7 @@ struct DiskFault {
 };
 // `action`: disk, disk-full or disk-fail.
 std::vector<DiskFault> add_disk_faults(Engine& engine, Action const& action, NodeId node,
-                                       Situation const& cluster);
+                                       sim::Instant planned_end, Situation const& cluster);
 
 struct ClockFault {
     enum class Kind : std::uint8_t { skew, drift, frozen } kind{};

@@ -30,8 +30,10 @@ void SimulatedFaults::inject_on_addresses(ResolvedStep& step)
                                                        engine.host_of(server)));
 }
 
-void SimulatedFaults::inject_on_host(Action const& action, NodeId node, std::vector<Undo>& undo)
+void SimulatedFaults::inject_on_host(ResolvedStep& step, NodeId node)
 {
+    Action const& action = step.action;
+    std::vector<Undo>& undo = step.fault.undo;
     Engine& engine = context.engine;
     auto const add_undo = [&](auto const& changes) {
         undo.insert(undo.end(), changes.begin(), changes.end());
@@ -57,7 +59,7 @@ void SimulatedFaults::inject_on_host(Action const& action, NodeId node, std::vec
     case Verb::disk:
     case Verb::disk_full:
     case Verb::disk_fail:
-        return add_undo(add_disk_faults(engine, action, node, context.cluster));
+        return add_undo(add_disk_faults(engine, action, node, step.planned_end, context.cluster));
     case Verb::clock:
         processes.before_clock_change(node);
         return add_undo(add_clock_faults(engine, std::get<ClockDetails>(action.with), node));

@@ -16,7 +16,7 @@ struct SimulatedFaults {
 
     void inject_on_links(ResolvedStep& step);
     void inject_on_addresses(ResolvedStep& step);
-    void inject_on_host(Action const& action, NodeId node, std::vector<Undo>& undo);
+    void inject_on_host(ResolvedStep& step, NodeId node);
     void inject_on_remote_store(ResolvedStep& step);
     void revert(Undo const& change);
     void heal_network(std::vector<NodeId> const& nodes, std::optional<std::uint32_t> step);

@@ -77,7 +77,7 @@ void SimulatedSteps::apply(ResolvedStep& step, Deed& record)
         return faults_.inject_on_links(step);
     if (mechanism == Mechanism::host) {
         for (NodeId const node : step.targets)
-            faults_.inject_on_host(action, node, step.fault.undo);
+            faults_.inject_on_host(step, node);
         return;
     }
     if (mechanism == Mechanism::admin) {
