@@ -1,5 +1,6 @@
 #include "model/cluster/process.h"
 
+#include "model/base/messages/produce.h"
 #include "sim/engine/engine_impl.h"
 
 namespace odradek::kafka {
@@ -112,6 +113,8 @@ void Process::on_parked(Env const& env, Peer peer, std::int32_t correlation, Out
 {
     if (Broker* broker = as<Broker>())
         broker->on_parked(env, peer, correlation, out);
+    else if (Reader* reader = as<Reader>())
+        reader->on_parked(env, peer, correlation, out);
     after_input(env, out);
 }
 
@@ -127,6 +130,8 @@ void Process::on_unparked(Env const& env, Peer peer, sim::ParkedRound const& rou
 {
     if (Broker* broker = as<Broker>())
         broker->on_unparked(env, peer, round, out);
+    else if (Reader* reader = as<Reader>())
+        reader->on_unparked(env, peer, round, out);
     after_input(env, out);
 }
 
@@ -177,6 +182,19 @@ void Process::on_shutdown(Env const& env, Out& out)
 {
     std::visit([&](auto& p) { p.on_shutdown(env, out); }, kind_);
     after_input(env, out);
+}
+
+// For the engine. ReplicaManager.appendToLocalLog answers a failed append, and keeps the
+// connection. Unlike Kafka: the error also applies to the request's partitions in other log
+// directories.
+bool report_disk_error(Message& response)
+{
+    auto* const produced = get_if<ProduceResponse>(&response);
+    if (produced != nullptr)
+        for (ProducePartitionResponse& partition : produced->partitions)
+            if (partition.error == Error::none)
+                partition = {partition.partition, Error::kafka_storage_error};
+    return produced != nullptr;
 }
 
 Process KafkaModel::reborn(Process const& blueprint, Process const& dead)

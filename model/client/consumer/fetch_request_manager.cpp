@@ -155,7 +155,8 @@ void FetchRequestManager::send_fetch(ReaderTurn const& context, ReadReplicas::Re
     replica.moved.clear();
     ++context.statistics.fetches;
     // Rotate for fairness: a response may fill up before its last partition.
-    ++fetch_from_;
+    if (!message.partitions.empty())
+        ++fetch_from_;
     context.send(replica.node, std::move(message), asked::Fetch{replica.node});
 }
 
@@ -195,6 +196,48 @@ void FetchRequestManager::on_response(ReaderTurn const& context, NodeId node,
                 fetched.batches.push(batch);
         buffer_.push_back(std::move(fetched));
     }
+}
+
+// -- Parked fetches -------------------------------------------------------------------------------
+void ReaderTurn::unpark(NodeId node) const { fetcher.unpark(*this, node); }
+
+void FetchRequestManager::on_unparked(ReaderTurn const& context, NodeId node,
+                                      sim::ParkedRound const& round)
+{
+    Peer const peer{node, static_cast<std::uint8_t>(Channel::client)};
+    if (!context.network.on_unparked(context.env, peer, round, context.out) ||
+        round.at != sim::ParkedRound::At::request_under_way)
+        return;
+    // The request in flight follows an empty response, and changes nothing in the session.
+    FetchSessionHandler& session = session_of(node);
+    FetchResponse empty;
+    empty.session = session.session();
+    session.on_response(empty);
+    FetchRequest request = request_of(context.config);
+    session.begin(request);
+    context.network.request_under_way(context.env, node, std::move(request), round, context.out);
+}
+
+void FetchRequestManager::unpark(ReaderTurn const& context, NodeId node)
+{
+    if (!context.network.parked(node))
+        return;
+    Peer const peer{node, static_cast<std::uint8_t>(Channel::client)};
+    if (std::optional<sim::ParkedRound> const round = context.env.parked(peer)) {
+        context.out.unpark(peer);
+        on_unparked(context, node, *round);
+    }
+}
+
+void FetchRequestManager::unpark_changed(ReaderTurn const& context, bool is_polling)
+{
+    for (auto const& [node, session] : sessions_)
+        if (context.network.parked(node) &&
+            !(is_polling && buffer_.empty() && context.network.in_flight(node) == 1 &&
+              context.config.request_timeout > context.config.fetch_max_wait * 2 &&
+              !context.metadata.update_due(context.env.now) && context.positions.all_known() &&
+              replicas_.is_unchanged(context, node)))
+            unpark(context, node);
 }
 
 // -- Closing ------------------------------------------------------------------------------------

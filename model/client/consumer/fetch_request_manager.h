@@ -58,6 +58,12 @@ public:
     void on_response(ReaderTurn const& context, NodeId node, FetchResponse const& response);
     void on_lost(NodeId node) { session_of(node).on_lost(); }
 
+    // -- Parked fetches (model/README.md)
+    void on_unparked(ReaderTurn const& context, NodeId node, sim::ParkedRound const& round);
+    void unpark(ReaderTurn const& context, NodeId node);
+    // Unparks each fetch that would not be repeated unchanged; all of them unless `is_polling`.
+    void unpark_changed(ReaderTurn const& context, bool is_polling);
+
 private:
     // One partition's response, which poll() has not yet fully consumed.
     struct Fetched {

@@ -38,6 +38,15 @@ void ReadReplicas::update(ReaderTurn const& context, Place first, Places buffere
         context.metadata.request_update();
 }
 
+bool ReadReplicas::is_unchanged(ReaderTurn const& context, NodeId node) const
+{
+    auto const replica = std::ranges::find(replicas_, node, &Replica::node);
+    return positions_changes_ == context.positions.changes() &&
+           view_changes_ == context.metadata.view().changes() && valid_until_ == Instant::never() &&
+           leaderless_.empty() && replica != replicas_.end() && replica->session_is_complete &&
+           replica->moved.empty();
+}
+
 void ReadReplicas::rebuild(ReaderTurn const& context, Place first, Places buffered)
 {
     std::vector<AssignedPartition> const& partitions = context.positions.all();

@@ -36,6 +36,8 @@ public:
     void update(ReaderTurn const& context, Place first, Places buffered);
     // As of the last update.
     std::vector<Replica>& all() { return replicas_; }
+    // Whether all future fetches from the node equal the last one, unless an input arrives.
+    bool is_unchanged(ReaderTurn const& context, NodeId node) const;
     // Call after Positions::advance().
     void advanced(Positions const& positions, Place place);
 

@@ -183,6 +183,33 @@ void Reader::on_timer(Env const& env, Timer which, Out& out)
     run(env, out);
 }
 
+void Reader::on_parked(Env const& env, Peer peer, std::int32_t correlation, Out& out)
+{
+    network_.on_parked(peer, correlation);
+    unpark_changed_fetches(env, out);
+}
+
+void Reader::on_unparked(Env const& env, Peer peer, sim::ParkedRound const& round, Out& out)
+{
+    fetcher_.on_unparked(turn(env, out), peer.node, round);
+}
+
+// A fetch stays parked only while the application would follow an empty response with a new fetch.
+void Reader::unpark_changed_fetches(Env const& env, Out& out)
+{
+    bool const is_polling = stage_ == Stage::polling && !call_.waits &&
+                            (group_ ? !group_->holds_poll(Group(*this, env, out).call(), false)
+                                    : env.now >= busy_until_);
+    fetcher_.unpark_changed(turn(env, out), is_polling);
+}
+
+void Reader::update_metadata(Env const& env, Out& out)
+{
+    if (metadata_.update_due(env.now))
+        fetcher_.unpark_changed(turn(env, out), false);
+    metadata_.maybe_update(env, network_, out);
+}
+
 // Its application finishes what it is at, closes the consumer and exits.
 void Reader::on_shutdown(Env const& env, Out& out)
 {
@@ -215,7 +242,7 @@ void Reader::run(Env const& env, Out& out)
         assign(at);
         positions_.look_at_leaders(at);
     }
-    metadata_.maybe_update(env, network_, out);
+    update_metadata(env, out);
     bool has_asked = false;  // For all there is to ask, by the last poll().
     while (env.now >= busy_until_ && !has_asked) {
         std::uint64_t const read = statistics_.records;
@@ -240,7 +267,7 @@ void Reader::run(Env const& env, Out& out)
     }
     if (env.now >= busy_until_ && !has_asked)
         fetcher_.send_fetches(at);
-    metadata_.maybe_update(env, network_, out);
+    update_metadata(env, out);
     arm_wake(env, out);
 }
 
@@ -340,6 +367,7 @@ void Reader::stop(Env const& env, words::StopReason why, Out& out)
         stage_ == Stage::closing ? close_until_ - config_.request_timeout : env.now;
     close_until_ = std::min(begun + default_close_timeout, env.now + config_.request_timeout);
     stage_ = Stage::ending_sessions;
+    unpark_changed_fetches(env, out);
     if (why == words::StopReason::no_member)
         out.observe(ClientError{client_, "poll", to_string(*group_->failed()), true});
     out.note(words::ConsumerStops{why, statistics_.records});
@@ -372,6 +400,7 @@ void Reader::finish(Out& out)
 // -- When it has something to do next -----------------------------------------------------------
 void Reader::arm_wake(Env const& env, Out& out)
 {
+    unpark_changed_fetches(env, out);
     Instant next = active_.until > env.now ? active_.until : Instant::never();
     // Work that finishes during commitSync() is collected when that call returns.
     if (stage_ == Stage::polling || work_.next_done() > env.now)

@@ -42,6 +42,8 @@ public:
     void on_channel(Env const& env, ChannelEvent const& event, Out& out);
     void on_timer(Env const& env, Timer which, Out& out);
     void on_shutdown(Env const& env, Out& out);
+    void on_parked(Env const& env, Peer peer, std::int32_t correlation, Out& out);
+    void on_unparked(Env const& env, Peer peer, sim::ParkedRound const& round, Out& out);
 
     // -- For an application in the same process (client/transformer.h) that works on what poll()
     // gives out, instead of only taking its time.
@@ -116,11 +118,13 @@ private:
     // -- reader.cpp: lives, and the end of every handler
     ReaderTurn turn(Env const& env, Out& out)
     {
-        return {env,       out,       client_,    config_,    network_,
-                requests_, metadata_, positions_, statistics_};
+        return {env,       out,       client_,    config_,     network_,
+                requests_, metadata_, positions_, statistics_, fetcher_};
     }
     void run(Env const& env, Out& out);
     void assign(ReaderTurn const& at);
+    void update_metadata(Env const& env, Out& out);
+    void unpark_changed_fetches(Env const& env, Out& out);
     void stop(Env const& env, words::StopReason why, Out& out);
     bool stopped() const { return stage_ >= Stage::ending_sessions; }
     void end_sessions(Env const& env, Out& out);

@@ -57,7 +57,7 @@ void Reader::poll_group(Env const& env, Out& out)
         positions_.look_at_leaders(turn);
         work_.resolve_topics(metadata_.view());
     }
-    metadata_.maybe_update(env, network_, out);
+    update_metadata(env, out);
     go_on(at);
     while (stage_ == Stage::polling) {
         // Its work may have ended just now, and there may always be more.
@@ -104,7 +104,7 @@ void Reader::poll_group(Env const& env, Out& out)
     group_->beat(at);
     if (group_->failed())
         return stop(env, words::StopReason::no_member, out);
-    metadata_.maybe_update(env, network_, out);
+    update_metadata(env, out);
     arm_wake(env, out);
 }
 

@@ -20,6 +20,7 @@
 
 namespace odradek::kafka {
 
+class FetchRequestManager;
 class Positions;
 
 struct ReaderStatistics {
@@ -73,10 +74,14 @@ struct ReaderTurn {
     Metadata& metadata;
     Positions& positions;
     ReaderStatistics& statistics;
+    FetchRequestManager& fetcher;
 
+    // A parked fetch must become an ordinary request before another one follows it.
+    void unpark(NodeId node) const;
     template <class Asked>
     void send(NodeId node, typename Asked::Request&& request, Asked asked) const
     {
+        unpark(node);
         requests.send(network, env, node, std::move(request), std::move(asked), out);
     }
     LeaderAndEpoch leader_of(TopicPartition partition) const

@@ -80,6 +80,9 @@ void connect_links(Engine& engine, Situation const& cluster)
     sim::Network& network = engine.network();
     sim::LinkQuality const by_default = link_quality(cluster.scenario.network.by_default);
     network.set_default_quality(by_default);
+    for (Roster::Client const& client : cluster.roster.plans())
+        if (std::holds_alternative<ExternalWorkload>(cluster.workload(client).is))
+            network.refuse_parking(client.node);
     if (auto const& balancer = cluster.scenario.network.load_balancer)
         for (Roster::Client const& client : cluster.roster.plans())
             if (cluster.workload(client).service() == nullptr)

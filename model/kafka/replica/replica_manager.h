@@ -187,6 +187,7 @@ public:
     void on_parked(Env const& env, Peer peer, std::int32_t correlation, Out& out);
     void on_unparked(Env const& env, RequestId request, sim::ParkedRound const& round, Out& out);
     void on_unparked(Env const& env, Peer peer, sim::ParkedRound const& round, Out& out);
+    void on_client_quotas(Env const& env, Out& out);
     void before_pause(Env const& env, Out& out);
     void on_timer(Env const& env, Timer timer, Out& out);
     void on_flushed(Env const& env, sim::FileId file, Out& out);

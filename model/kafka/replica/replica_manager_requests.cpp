@@ -167,6 +167,11 @@ void ReplicaManager::on_unparked(Env const& env, RequestId request, sim::ParkedR
     fetches_.on_unparked(context(env, out), request, round);
 }
 
+void ReplicaManager::on_client_quotas(Env const& env, Out& out)
+{
+    fetches_.on_client_quotas(context(env, out));
+}
+
 // A timer that serves many deadlines may come early, for one that is gone. In a pause it would take
 // a turn before answers that came in time, and whether it does would depend on what was parked.
 void ReplicaManager::before_pause(Env const& env, Out& out)

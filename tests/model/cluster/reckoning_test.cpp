@@ -179,9 +179,9 @@ TEST_CASE("parked fetches stay parked in the settle phase if there is no fault t
 {
     ModelCluster cluster({"/workloads/payments/records=5", "/run/duration=20s"});
     REQUIRE_FALSE(cluster.run_until(19, [] { return false; }));
-    REQUIRE(cluster.is.engine().network().parked_count() == 2);
+    REQUIRE(cluster.is.engine().network().parked_count() == 3);  // Two followers and a reader.
     CHECK_FALSE(
-        cluster.run_until(25, [&] { return cluster.is.engine().network().parked_count() != 2; }));
+        cluster.run_until(25, [&] { return cluster.is.engine().network().parked_count() != 3; }));
 }
 
 }  // namespace odradek::tests::reckoning_test

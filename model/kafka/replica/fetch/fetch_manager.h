@@ -3,7 +3,7 @@
 // FullFetchContext, IncrementalFetchContext, DelayedFetch}, ReplicaManager (fetchMessages,
 // readFromLog).
 //
-// Unlike Kafka: a follower's fetch that would get an empty response and be repeated unchanged is
+// Unlike Kafka: a fetch that would get an empty response and be repeated unchanged is
 // parked at its deadline (sim/network/network.h), because a hundred idle brokers would exchange
 // twenty thousand such fetches per second. Leader and follower behave as if they had been
 // exchanged; see model/README.md.
@@ -92,6 +92,8 @@ public:
     void on_timer(ReplicaContext const& at, PartitionTable& partitions);
     // Rearms the timer, which may otherwise fire early, for exactly the earliest deadline.
     void arm_exactly(Env const& env, Out& out) { purgatory_.arm_exactly(env, out); }
+    // From now on, each fetch of a consumer counts against a quota, so none may be skipped.
+    void on_client_quotas(ReplicaContext const& at);
     // A parked fetch is active again and needs a real response.
     void on_unparked(ReplicaContext const& at, RequestId request, sim::ParkedRound const& round);
 
@@ -165,6 +167,7 @@ private:
                 FetchPurgatory::Waiting const& waiting);
     bool maybe_park(ReplicaContext const& at, WaitId id);
     void unpark(ReplicaContext const& at, FetchSession& session);
+    void unpark_all(ReplicaContext const& at);
     // Resumes a parked fetch at the point that its skipped round trips have reached.
     void go_on(ReplicaContext const& at, FetchSession& session, sim::ParkedRound const& round);
     // Drops an unparked fetch whose empty response counts as already sent.
@@ -175,6 +178,7 @@ private:
     ReplicationQuota quota_;
     // By connection: the session whose request was parked on it last.
     std::map<std::uint32_t, FetchSessions::Index> parked_on_;
+    bool has_client_quotas_{false};
     std::vector<FetchPurgatory::Ready> ready_;
     std::vector<std::uint32_t> deferred_;  // Slots.
     // Buffers that are reused between calls.

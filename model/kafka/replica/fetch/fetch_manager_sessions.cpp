@@ -172,6 +172,17 @@ void FetchManager::defer_wake(ReplicaContext const& at, PartitionTable& partitio
 {
     sessions_.touch(at.env, slot, partitions);
     deferred_.push_back(slot);
+    unpark_all(at);
+}
+
+void FetchManager::on_client_quotas(ReplicaContext const& at)
+{
+    if (!std::exchange(has_client_quotas_, true))
+        unpark_all(at);
+}
+
+void FetchManager::unpark_all(ReplicaContext const& at)
+{
     for (auto const& [connection, index] : std::exchange(parked_on_, {}))
         if (sessions_[index].parked)
             unpark(at, sessions_[index]);
@@ -267,7 +278,11 @@ bool FetchManager::maybe_park(ReplicaContext const& at, WaitId id)
 {
     FetchPurgatory::Waiting const& waiting = *purgatory_.find(id);
     FetchSession& session = sessions_[waiting.in.session];
-    if (!session.of_follower() || waiting.in.full || !session.asks_again || any_deferred() ||
+    // A consumer's fetch counts against its quotas, and needs a request handler that is not
+    // blocked.
+    if (!session.of_follower() && (has_client_quotas_ || at.env.disk->is_stalled()))
+        return false;
+    if (waiting.in.full || !session.asks_again || any_deferred() ||
         waiting.in.disturbances != at.env.disturbances || !at.env.may_park(waiting.request))
         return false;
     std::erase_if(session.attention, [&](std::uint32_t part) {
