@@ -102,7 +102,10 @@ class Causes(Case):
             {"at": "5s", "do": "crash", "target": ["broker:2", "broker:3"], "for": "15s"},
             {"at": "17s", "do": "disk-wipe", "target": "broker:1", "for": "5s"}]}
         self.assertEqual(self.names(*scenario(parts)), {"last-known-leader-lacks-records"})
-        # The report of the new directory needs a new connection, so it now arrives too late.
+        # After its session, the broker registers at once. The report of its new directory needs a
+        # new connection, so it now arrives too late.
+        parts["timeline"][1]["for"] = "12s"
+        parts["run/duration"] = "35s"
         parts["network"] = {"default": {"latency": "20ms"}}
         self.assertEqual(self.names(*scenario(parts)), {"last-leader-disk-replaced"})
         rebalanced = {**parts, "cluster/config/leader.imbalance.check.interval.seconds": 20}

@@ -194,7 +194,7 @@ class Sweeps(unittest.TestCase):
         self.assertGreater(counts(result)["acks-1", True], 1)
 
     def test_a_guided_search_does_not_pass_if_a_run_does_not_recover(self):
-        wipe = {"every": "10s", "do": "disk-wipe", "target": "broker:*(1)", "for": "1s"}
+        wipe = {"every": "15s", "do": "disk-wipe", "target": "broker:*(1)", "for": "12s"}
         scenario = {"version": 1, "name": "case", "run": {"kafka": "4.4", "duration": "50s"},
                     "cluster": {"brokers": {"count": 3}}, "chaos": {"faults": [wipe]},
                     "network": {"default": {"latency": "20ms"}},  # The new disk is reported late.

@@ -127,7 +127,7 @@ class SettleExtension(RunCase):
         self.needs_extension(case)
 
     def test_an_offline_offsets_topic_does_not_pass(self):
-        case = scenario(step("20s", "disk-wipe", "coordinator:g", "5s"),
+        case = scenario(step("20s", "disk-wipe", "coordinator:g", "12s"),
                         c={**GROUP, "commit": "sync"},
                         config={"offsets.topic.replication.factor": 1})
         case["network"] = {"default": {"latency": "20ms"}}  # The new disk is reported late.

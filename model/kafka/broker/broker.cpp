@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "model/base/config/values.h"
+#include "model/base/process/jvm.h"
 #include "model/base/process/owners.h"
 #include "model/base/switches/rules/broker.h"
 #include "model/base/switches/rules/open.h"
@@ -20,9 +22,7 @@ Broker::Broker(Config config)
       add_partitions_(config_.broker->request_timeout),
       auto_topics_(config_.broker->request_timeout),
       quotas_(config_.id, *config_.broker, config_.clients, config_.switches),
-      handlers_(config_.server.contains("num.io.threads")
-                    ? std::stoi(config_.server.at("num.io.threads"))
-                    : 8),
+      handlers_(static_cast<std::int32_t>(config_.broker->values().number("num.io.threads"))),
       services_(config_.services),
       server_(config_.server)
 {
@@ -98,7 +98,7 @@ void Broker::look_at_directories(Out& out)
         if (dirs.holds_metadata(place) || !dirs.any_online()) {
             out.note_exit_reason(dirs.any_online() ? words::BrokerStep::metadata_directory_failed
                                                    : words::BrokerStep::no_directory_left);
-            out.exit();
+            out.halt(jvm_halt_time);
             return;
         }
         failed_.push_back({dirs[place].id, place});
@@ -239,7 +239,7 @@ void Broker::on_disk_error(Env const& env, sim::FileId file, sim::DiskError erro
         look_at_directories(out);
     } else {
         out.note_exit_reason(words::BrokerStep::metadata_directory_failed);
-        out.exit();
+        out.halt(jvm_halt_time);
     }
 }
 
@@ -263,6 +263,8 @@ void Broker::stop(Env const& env, Out& out)
 {
     if (stopping())
         return;
+    // SocketServer.stopProcessingRequests precedes all waits for the disk.
+    out.close_connections();
     if (serves())
         for (auto& one : services_)
             one->on_stop(service_context(env, out));

@@ -181,6 +181,7 @@ private:
     // The first metadata image has been applied, with or without a registration.
     bool has_roles() const { return life_ == Life::unregistered || serves(); }
     bool may_lead() const;
+    void configure_quotas(Env const& env, Out& out);
     void apply_broker_config(Env const& env, Out& out);
     void apply_startup_throttles(Env const& env, Out& out);
     void maybe_publish_first(Env const& env, Out& out);

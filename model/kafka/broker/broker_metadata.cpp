@@ -10,6 +10,7 @@
 #include "model/base/config/keys.h"
 #include "model/base/config/reconfiguration.h"
 #include "model/base/protocol/client_quota_entity.h"
+#include "model/base/protocol/list_of_brokers.h"
 #include "model/base/words/broker.h"
 
 namespace odradek::kafka {
@@ -214,7 +215,7 @@ private:
             resources.end())
             reconfigure();
         if (std::any_of(resources.begin(), resources.end(), is_quota_resource))
-            broker.quotas_.configure(image);
+            broker.configure_quotas(env, out);
         for (std::string const& resource : resources) {
             static constexpr std::string_view prefix = "topic ";
             if (!std::string_view(resource).starts_with(prefix))
@@ -289,6 +290,13 @@ public:
     }
 };
 
+void Broker::configure_quotas(Env const& env, Out& out)
+{
+    quotas_.configure(image_);
+    if (quotas_.enabled())
+        replicas_.on_client_quotas(env, out);
+}
+
 void Broker::apply_broker_config(Env const& env, Out& out)
 {
     MetadataPublisher{*this, env, out}.reconfigure();
@@ -317,7 +325,7 @@ void Broker::maybe_publish_first(Env const& env, Out& out)
     if (life_ != Life::recovering || !replicas_.may_load())
         return;
     life_ = may_serve_ ? Life::serving : Life::unregistered;
-    quotas_.configure(image_);
+    configure_quotas(env, out);
     for (auto& service : services_)
         service->before_load(service_context(env, out));
     if (config_.zookeeper) {
@@ -332,6 +340,9 @@ void Broker::maybe_publish_first(Env const& env, Out& out)
         return begin_serving(env, out);
     // The image can still name this broker as leader, in the epochs of its previous session.
     publish_coordinators(env, out);
+    // The controller accepts these with the previous broker epoch. If the disk was replaced, that
+    // registration lacks the new directory, so the replicas go offline at once.
+    send_assignments(env, out);
     look_at_directories(out);
 }
 
@@ -366,8 +377,13 @@ void Broker::on_metadata(Env const& env, MetadataImage const& image, MetadataDel
         for (auto& service : services_)
             service->on_metadata(service_context(env, out), delta);
     settle(env, out);
-    if (serves())
-        send_assignments(env, out);
+    // TopicDelta.localChanges omits the directory of a replica that a reassignment has added. The
+    // record that completes the reassignment makes up for it.
+    for (AssignedReplica const& replica : replicas_.take_assignments())
+        if (PartitionRegistration const* const partition = image_.partition(replica.partition);
+            partition != nullptr && !contains(partition->adding, config_.id))
+            assignments_.assign(replica.partition, replica.directory);
+    assignments_.send(env, image_, out);
     look_at_directories(out);
 }
 

@@ -104,7 +104,7 @@ void Broker::resume_blocked_requests(Env const& env, Out& out)
 
 void Broker::on_request(Env const& env, RequestId request, Message const& message, Out& out)
 {
-    // The connection was accepted before the port closed, or by the controller's port.
+    // The connection was accepted during the first startup, or by the controller's port.
     if (!serves())
         return out.hang_up(request);
     if (env.disk->is_stalled() || handlers_.any()) {

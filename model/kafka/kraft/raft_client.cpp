@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/base/observations/quorum.h"
+#include "model/base/process/jvm.h"
 #include "model/base/switches/rules/kraft.h"
 #include "model/base/words/quorum.h"
 #include "model/kafka/kraft/election_file.h"
@@ -269,7 +270,7 @@ void RaftClient::wait_for(sim::FileId file, Out& out)
 void RaftClient::halt(Out& out)
 {
     halted_ = true;
-    out.exit();
+    out.halt(jvm_halt_time);
 }
 
 // KafkaRaftClient.updateListenersProgress
