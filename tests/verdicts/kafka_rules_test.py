@@ -52,6 +52,11 @@ def per_client(result, field="recordsConsumed"):
     return {client["workload"]: client[field] for client in result["clients"] if field in client}
 
 
+def longest_write(result):
+    """In whole seconds."""
+    return result["clients"][0]["latencyUs"]["max"] // 1_000_000
+
+
 class Case(unittest.TestCase):
     def result(self, case, *arguments, code=0):
         """Runs the scenario, asserts the exit code, and returns the result of its only run."""
@@ -408,6 +413,71 @@ class Disks(Case):
             case["run"]["kafka"] = version
             (producer,) = self.result(case)["clients"]
             self.assertIn(producer["latencyUs"]["max"] // 100_000, (calls, calls + 1))
+
+    def test_a_flush_is_fast_again_when_its_fault_has_ended(self):
+        case = scenario(step(10, "disk", "broker:1", 1, fsync="2s"),
+                        topic={"assignment": {"0": [1]}, "config": {"flush.messages": 1}})
+        self.assertIn(longest_write(self.result(case)), (1, 2, 3))
+
+    def test_a_halting_broker_keeps_its_connections_so_a_retry_is_reordered(self):
+        case = scenario(step(10, "disk-full", "broker:1", 12),
+                        p={**PRODUCER, "rate": "20/s",
+                           "config": {"acks": "1", "enable.idempotence": False}})
+        found = {violation["name"] for violation in self.result(case, code=1)["violations"]}
+        self.assertIn("nonmonotonic-send", found)
+
+    def test_a_stopping_broker_closes_its_connections_although_its_disk_hangs(self):
+        case = scenario(step(10, "disk", "broker:1", 20, stall=True),
+                        step(12, "shutdown", "broker:1", 3))
+        self.assertLess(longest_write(self.result(case)), 6)
+
+    def test_a_broker_with_a_new_disk_loses_its_leaderships_before_its_session_ends(self):
+        case = scenario(step(10, "disk-wipe", "broker:1", 2))
+        self.assertLess(longest_write(self.result(case)), 4)
+
+    def test_a_new_disk_blocks_a_reassignment_only_if_that_began_before_the_restart(self):
+        cut = {"at": "3500ms", "do": "partition", "between": ["broker:1", "broker:2"], "for": "5s"}
+        for start, code in (10, 0), (4, 2):
+            move = step(start, "reassign", partitions=[{"topic": "t", "partition": 0,
+                                                        "replicas": [2]}])
+            case = scenario(cut, move, step(5, "disk-wipe", "broker:2"),
+                            topic={"assignment": {"0": [1]}})
+            del case["workloads"]
+            result = self.result(case, code=code)
+            self.assertEqual(bool(notices(result, "model-differs")), code != 0)
+
+
+class Pauses(Case):
+    def test_a_heartbeat_races_with_the_session_timeout_when_its_coordinator_resumes(self):
+        config = GROUP["config"] | {"session.timeout.ms": 6000, "heartbeat.interval.ms": 1000}
+        # The heartbeat waits behind a commit, which keeps its connection busy.
+        case = scenario(step(15, "pause", "coordinator:g", 6.5),
+                        c={**GROUP, "commit": "sync", "config": config},
+                        config={"group.coordinator.append.linger.ms": 400})
+        _, output = call_json("run", case, "--seeds", "12")
+        rebalances = [run["groups"][0]["rebalances"] for run in output["variants"][0]["runs"]]
+        self.assertEqual({count > 1 for count in rebalances}, {True, False})
+
+
+class IdleFetches(Case):
+    def test_an_idle_consumer_costs_few_events(self):
+        idle = {**PRODUCER, "records": 1}
+        reader = {"type": "reader", "topics": ["t"], "config": {"fetch.max.wait.ms": 10}}
+        without, with_reader = (self.result(scenario(p=idle, **more))["counts"]["events"]
+                                for more in ({}, {"r": reader}))
+        self.assertLess(with_reader - without, 500)  # It fetches 4,000 times.
+
+    def test_parked_fetches_of_consumers_change_no_outcome(self):
+        for protocol, commit in ("classic", "sync"), ("consumer", "auto"):
+            group = {**GROUP, "count": 2, "commit": commit, "processing": "700ms",
+                     "config": {"group.protocol": protocol, "metadata.max.age.ms": 7000}}
+            case = scenario(topic={"partitions": 4, "replicationFactor": 3}, c=group,
+                            p={**PRODUCER, "rate": "12/m",
+                               "key": {"gen": "uniform", "cardinality": 9}},
+                            r={"type": "reader", "topics": ["t"]})
+            case["chaos"] = {"profile": "moderate"}
+            status, _ = call_json("run", case, "--seeds", "10", "--check-reckoning")
+            self.assertIn(status, (0, 1, 2))  # A difference gives 3.
 
 
 class Differences(Case):

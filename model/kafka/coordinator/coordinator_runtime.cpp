@@ -13,6 +13,12 @@ namespace {
 // append. Unlike Kafka, which is notified when the high watermark moves.
 constexpr Duration waiter_poll_interval{100'000'000};
 
+// After a pause, the thread of the timers races with the threads that read the waiting requests. A
+// heartbeat can therefore still save a member whose session has expired. Kafka 3.9.1 did so twice.
+constexpr sim::Site resume_race_site("coordinator.resume-race");
+constexpr Duration shortest_pause{100'000'000};
+constexpr Duration lost_race_delay{5'000'000};
+
 // The runtime's own deadline kinds.
 constexpr std::uint8_t flush_due = 0;
 constexpr std::uint8_t waiter_poll_due = 1;
@@ -234,6 +240,10 @@ void CoordinatorRuntime::on_timer(CoordinatorContext const& at, Timer which)
 {
     if (static_cast<TimerKind>(which.kind) != due_)
         return Coordinator::on_timer(at, which);
+    if (at.env.now - shortest_pause > armed_ && at.env.below(resume_race_site, 2) == 0) {
+        armed_ = at.env.now + lost_race_delay;
+        return at.out.arm(which, lost_race_delay);
+    }
     armed_ = Instant::never();
     while (!deadlines_.empty() && deadlines_.begin()->at <= at.env.now) {
         Due const due = std::move(deadlines_.extract(deadlines_.begin()).value());
