@@ -203,6 +203,14 @@ Damages group_damages()
 
 json& share_delivery(StoredRun& run) { return *run.reports({{"kind", "delivered"}}).at(1); }
 
+// Repeats a batch of __share_group_state at the end, with the latest timestamps.
+void repeat_share_record(Batches& log, std::size_t index)
+{
+    repeat_at_end(log, index);
+    std::size_t const timestamps_at = kafka::max_timestamp_at - 8;
+    test::overwrite(log.back(), timestamps_at, log[log.size() - 2].substr(timestamps_at, 16));
+}
+
 Damages share_damages()
 {
     Damages all;
@@ -219,20 +227,31 @@ Damages share_damages()
             repeat_with(run, delivery, {{"offset", offset}});
     };
     all["share-start-offset"] = [](StoredRun& run) {
+        run.edit_log({1, 2, 3}, "__share_group_state-0",
+                     [](Batches& log) { repeat_share_record(log, 0); });
+    };
+    // A new leader reads the state, and then its predecessor writes.
+    all["share-state-epoch"] = [](StoredRun& run) {
         run.edit_log({1, 2, 3}, "__share_group_state-0", [](Batches& log) {
-            repeat_at_end(log, 0);
-            std::size_t const timestamps_at = kafka::max_timestamp_at - 8;
-            test::overwrite(log.back(), timestamps_at,
-                            log[log.size() - 2].substr(timestamps_at, 16));
+            std::size_t const last = log.size() - 1;
+            repeat_share_record(log, last);
+            test::overwrite(log.back(), log.back().size() - 38, "\x07");  // The leader epoch.
+            repeat_share_record(log, last);
+        });
+    };
+    // A new coordinator has only the first snapshot when a new leader reads the state.
+    all["share-state-replay"] = [](StoredRun& run) {
+        run.edit_log({1, 2, 3}, "__share_group_state-0", [](Batches& log) {
+            repeat_share_record(log, 0);
+            log.back()[kafka::magic_at - 1] = 99;
+            test::overwrite(log.back(), log.back().size() - 31, std::string("\0\0\0\x07", 4));
         });
     };
     // The first snapshot returns with the latest start offset, but without the record above it.
     all["share-delivery-count"] = [](StoredRun& run) {
         run.edit_log({1, 2, 3}, "__share_group_state-0", [](Batches& log) {
             std::string const last = log.back();
-            repeat_at_end(log, 0);
-            std::size_t const timestamps_at = kafka::max_timestamp_at - 8;
-            test::overwrite(log.back(), timestamps_at, last.substr(timestamps_at, 16));
+            repeat_share_record(log, 0);
             test::overwrite(log.back(), log.back().size() - 27, last.substr(last.size() - 37, 8));
         });
     };

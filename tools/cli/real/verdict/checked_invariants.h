@@ -58,6 +58,8 @@ inline constexpr std::array real_run_invariants = {
     std::string_view("share-isolation"),
     std::string_view("share-start-offset"),
     std::string_view("share-delivery-count"),
+    std::string_view("share-state-epoch"),
+    std::string_view("share-state-replay"),
     std::string_view("share-group-drains"),
     std::string_view("share-acknowledgement-completes"),
     std::string_view("share-dead-letter-written"),

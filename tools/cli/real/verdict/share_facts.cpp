@@ -103,17 +103,23 @@ public:
             fmt::format("{}:{}:{}", event.group, uuid, event.partition.partition));
         event.broker = leaders_[{log.value(), epoch}];
         kafka::SharePartitionKey const key{event.group, event.partition};
+        bool const is_first_of_coordinator = std::exchange(coordinator_epochs_[key], epoch) < epoch;
+        // Rounded up, so that the record follows the acknowledgement that caused it.
+        sim::Instant const at{(record.timestamp - disks_.zero_ms() + 1) * 1'000'000};
         if (record.value) {
             kafka::share::StateRecord const value = decode_share_state(*record.value, is_snapshot);
             event.kind = infer_share_request(value, store_.find(key));
+            event.request_leader_epoch = value.state.leader_epoch;
+            if (is_snapshot)
+                event.request_state_epoch = value.state.state_epoch;
+            if (is_first_of_coordinator)
+                add_loaded_state(event, value, at);
             store_.apply(kafka::share::state_record(key, value), event.record_offset);
             event.state = store_.find(key)->merged.state;
         } else {
             event.kind = Kind::deleted;
             store_.apply(kafka::share::state_tombstone(key), event.record_offset);
         }
-        // Rounded up, so that the record follows the acknowledgement that caused it.
-        sim::Instant const at{(record.timestamp - disks_.zero_ms() + 1) * 1'000'000};
         if (event.kind == Kind::initialized && event.state.start != kafka::no_offset &&
             resets_offsets(*facts_.scenario, event.group)) {
             kafka::ShareGroupEvent reset{event.broker, kafka::ShareGroupEvent::Kind::resetting,
@@ -125,10 +131,30 @@ public:
     }
 
 private:
+    // A read and a periodic snapshot write the whole state that the coordinator has in memory. So
+    // as a new coordinator's first record, they show the state that it has loaded.
+    void add_loaded_state(kafka::ShareStateStored event, kafka::share::StateRecord const& record,
+                          sim::Instant at)
+    {
+        using Kind = kafka::ShareStateStored::Kind;
+        kafka::share::StoredState const* const before = store_.find({event.group, event.partition});
+        if (before == nullptr || (event.kind != Kind::read && event.kind != Kind::snapshot))
+            return;
+        event.state = record.state;
+        if (event.kind == Kind::read)
+            event.state.leader_epoch = before->merged.state.leader_epoch;
+        if (!record.is_snapshot)
+            event.state.state_epoch = before->merged.state.state_epoch;
+        event.kind = Kind::loaded;
+        event.record_offset = before->last_offset;
+        facts_.observations.push_back({at, at, std::move(event)});
+    }
+
     ClusterOnDisk const& disks_;
     Journal::Facts& facts_;
     std::map<std::string, kafka::TopicId> topics_;  // By UUID.
     std::map<std::pair<kafka::TopicPartition, kafka::Epoch>, kafka::BrokerId> leaders_;
+    std::map<kafka::SharePartitionKey, kafka::Epoch> coordinator_epochs_;  // Of the last record.
     kafka::share::StateStore store_;
 };
 
