@@ -6,7 +6,9 @@
 # template instantiations, which costs more than a lower level saves.
 # unit, library, optimization in a release build, folders or files
 units = [
-  ['running', 'model', '2', ['model/cluster', 'model/kafka/machine']],
+  ['running', 'model', '2', ['model/cluster', 'model/cluster/delays/delay_totals.cpp',
+    'model/cluster/delays/delay_tracker.cpp', 'model/cluster/delays/wait_log.cpp',
+    'model/cluster/delays/write_tracker.cpp', 'model/kafka/machine']],
   ['client', 'model', '2', ['model/client']],
   ['server', 'model', '2', ['model/base/messages', 'model/base/metadata', 'model/base/network',
     'model/base/observations', 'model/base/process', 'model/base/record', 'model/kafka/kraft',

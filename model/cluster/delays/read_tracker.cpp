@@ -118,7 +118,7 @@ void ReadTracker::on_truncated(TopicPartition id, Offset end)
 
 void ReadTracker::add(std::vector<FollowedRecord> const& visible, Situation const& cluster)
 {
-    if (visible.empty())
+    if (visible.empty() || consumers_.empty())
         return;
     on_truncated(visible.front().partition, visible.front().offset);
     for (std::size_t const index : lanes_of(visible.front().partition, cluster)) {

@@ -12,7 +12,7 @@ void FollowedRecord::charge(SharedReason const& reason, sim::Instant until)
     sim::Duration const time = until - charged_until;
     charged_until = until;
     for (Wait& wait : waits)
-        if (wait.reason == reason || *wait.reason == *reason) {
+        if (wait.reason == reason || wait.reason->equals(*reason)) {
             wait.time += time;
             return;
         }
@@ -29,7 +29,9 @@ bool WaitLog::extend(Sample const& sample)
 
 void WaitLog::add(Sample const& sample, Reason reason)
 {
-    if (intervals_.empty() || *intervals_.back().reason != reason || !extend(sample))
+    if (!intervals_.empty())
+        intervals_.back().to = std::min(intervals_.back().to, sample.from);
+    if (intervals_.empty() || !intervals_.back().reason->equals(reason) || !extend(sample))
         intervals_.push({sample.from, sample.to, shared(std::move(reason))});
 }
 
@@ -43,6 +45,8 @@ void WaitLog::charge(FollowedRecord& record, sim::Instant until, SharedReason co
                      WaitLog const* fallback) const
 {
     constexpr sim::Duration resolution = sample_interval * 2;
+    if (until - record.charged_until <= resolution)
+        return record.charge(usual, until);
     auto const charge_gap = [&](sim::Instant end, SharedReason const& neighbour) {
         if (end - record.charged_until <= resolution)
             record.charge(neighbour, end);
@@ -52,7 +56,7 @@ void WaitLog::charge(FollowedRecord& record, sim::Instant until, SharedReason co
             record.charge(shared({WaitKind::unknown, "the reason is unknown"}), end);
     };
     SharedReason const* last = &usual;
-    if (until - record.charged_until > resolution && !intervals_.empty()) {
+    if (!intervals_.empty()) {
         std::span const all(&intervals_.front(), intervals_.size());
         for (auto at = std::ranges::upper_bound(all, record.charged_until, {}, &Interval::to);
              at != all.end() && at->from < until; ++at) {

@@ -3,12 +3,12 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <memory>
 #include <vector>
 
 #include "model/base/record/record.h"
 #include "model/cluster/delays/reasons/reason.h"
 #include "sim/containers/fifo.h"
+#include "sim/containers/ref.h"
 
 namespace odradek::kafka::delays {
 
@@ -28,12 +28,13 @@ struct Sample {
     }
 };
 
-using SharedReason = std::shared_ptr<Reason const>;
+struct CountedReason : sim::Shared, Reason {
+    explicit CountedReason(Reason reason) : Reason(std::move(reason)) {}
+    bool equals(Reason const& other) const { return static_cast<Reason const&>(*this) == other; }
+};
+using SharedReason = sim::Ref<CountedReason>;
 
-inline SharedReason shared(Reason reason)
-{
-    return std::make_shared<Reason const>(std::move(reason));
-}
+inline SharedReason shared(Reason reason) { return sim::share<CountedReason>(std::move(reason)); }
 
 // The first or last record of a batch. It represents `weight` records.
 struct FollowedRecord {
@@ -57,6 +58,7 @@ struct FollowedRecord {
 
 class WaitLog {
 public:
+    // The sample may reach into the future. The next call then cuts it short.
     void add(Sample const& sample, Reason reason);
     // Assumes that the last reason still holds. False if the previous sample did not have it.
     bool extend(Sample const& sample);

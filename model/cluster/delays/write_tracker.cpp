@@ -7,6 +7,8 @@
 namespace odradek::kafka::delays {
 namespace {
 
+constexpr std::size_t usual_wait_count = 7;
+
 bool is_in_batch(FollowedRecord const& record, RecordBatch const& batch)
 {
     return batch.record_count != 0 && record.id.number >= batch.first_number &&
@@ -32,7 +34,7 @@ FollowedRecord WriteTracker::leave_producer(Route route, Unsent const& record,
     auto const producer = producers_.find(route.first);
     if (producer == producers_.end())
         return followed;
-    followed.waits.reserve(5);
+    followed.waits.reserve(usual_wait_count);
     producer->second.log.charge(followed, std::min(record.batched, now), send_);
     if (sim::Duration const linger = producer->second.linger_time;
         linger <= sample_interval * 2 && record.batched <= now)
@@ -49,7 +51,7 @@ FollowedRecord WriteTracker::leave_producer(Route route, Unsent const& record,
     // partition's first batch.
     for (FollowedRecord::Wait& wait : followed.waits)
         if (sim::Duration const excess = wait.time - producer->second.linger_time;
-            excess > sample_interval * 2 && *wait.reason == *producer->second.linger) {
+            excess > sample_interval * 2 && wait.reason->equals(*producer->second.linger)) {
             wait.time -= excess;
             followed.charged_until = followed.charged_until - excess;
         }
@@ -117,8 +119,11 @@ void WriteTracker::on_appended(RecordsAppended const& append, sim::Instant arriv
         lane.request_log.charge(record, now, handling_);
         record.offset =
             record.id.number == batch.first_number ? batch.base_offset : batch.last_offset();
-        waiting.insert(
-            std::ranges::upper_bound(waiting, record.offset, {}, &FollowedRecord::offset), record);
+        // The copy has room for its remaining waits.
+        FollowedRecord& copy = *waiting.emplace(
+            std::ranges::upper_bound(waiting, record.offset, {}, &FollowedRecord::offset));
+        copy.waits.reserve(usual_wait_count);
+        copy = record;
     }
     thin_out(waiting);
     // With acks=0, earlier records that have not arrived are lost.
@@ -139,10 +144,12 @@ std::vector<FollowedRecord> WriteTracker::on_committed(HighWatermarkAdvanced con
     std::vector<FollowedRecord> visible(std::move_iterator(waiting.begin()),
                                         std::move_iterator(end));
     waiting.erase(waiting.begin(), end);
+    auto lane = lanes_.end();
     for (FollowedRecord& record : visible) {
         log.charge(record, now, replication_);
-        if (auto const lane = lanes_.find({record.id.client, record.partition});
-            lane != lanes_.end())
+        if (lane == lanes_.end() || lane->first.first != record.id.client)
+            lane = lanes_.find({record.id.client, record.partition});
+        if (lane != lanes_.end())
             for (SentRecord& sent : lane->second.sent)
                 if (sent.id == record.id)
                     log.charge(sent, now, replication_);
@@ -230,14 +237,33 @@ void WriteTracker::sample_producer(std::uint32_t client, ProducerWaits& waits, S
             lane.unsent =
                 Unsent{first.first_number, producer.due_of(first) + skew, first.created + skew};
     }
-    for (std::uint32_t number = 0; has_deferred && number < accumulator.queues().size(); ++number) {
-        Accumulator::Queue const& queue = accumulator.queues()[number];
+    if (has_deferred)
+        sample_deferred(client, waits, sample, inspector);
+    else
+        waits.deferred_since = waits.next_inspection = sample.to;
+}
+
+// A deferred record can be for any partition, so all queues that could not send it are inspected.
+// They can be thousands, so each result counts until the next inspection.
+void WriteTracker::sample_deferred(std::uint32_t client, ProducerWaits& waits, Sample const& sample,
+                                   Inspector const& inspector)
+{
+    if (sample.to < waits.next_inspection)
+        return;
+    waits.next_inspection = std::max(sample.to, sample.next_inspection(waits.deferred_since));
+    Situation const& cluster = inspector.cluster();
+    Producer const& producer = *cluster.engine.process(node_of(client, cluster)).as<Producer>();
+    Sender const& sender = producer.sender();
+    for (std::uint32_t number = 0; number < sender.accumulator().queues().size(); ++number) {
+        Accumulator::Queue const& queue = sender.accumulator().queues()[number];
+        if (!queue.batches.empty())
+            continue;
         NodeId const* const leader = sender.metadata().view().leader_node(queue.partition);
-        if (queue.batches.empty() &&
-            (queue.muted || leader == nullptr || !sender.network().ready(*leader)))
+        if (queue.muted || leader == nullptr || !sender.network().ready(*leader))
             if (Reason wait = inspector.queue_wait(client, number);
                 wait.kind != WaitKind::backoff || producer.config().linger < sample_interval)
-                lanes_[{client, queue.partition}].queue_log.add(sample, std::move(wait));
+                lanes_[{client, queue.partition}].queue_log.add(
+                    {sample.from, waits.next_inspection}, std::move(wait));
     }
 }
 

@@ -57,6 +57,8 @@ private:
         std::uint32_t incarnation{0};
         WaitLog log{};
         std::optional<Unsent> blocked{};
+        sim::Instant deferred_since{};
+        sim::Instant next_inspection{};  // Of the queues for deferred records.
     };
     struct Replication {
         WaitLog log;
@@ -66,6 +68,8 @@ private:
     FollowedRecord leave_producer(Route route, Unsent const& record, sim::Instant now) const;
     void forget_after_exit(std::uint32_t client, ProducerWaits& waits, Situation const& cluster);
     void sample_producer(std::uint32_t client, ProducerWaits& waits, Sample const& sample,
+                         Inspector const& inspector);
+    void sample_deferred(std::uint32_t client, ProducerWaits& waits, Sample const& sample,
                          Inspector const& inspector);
 
     SharedReason send_ = shared({WaitKind::metadata, "send() blocked briefly"});
