@@ -20,8 +20,10 @@ class Usage(Case):
             self.assertIn(f"\n  {verb} ", done.stdout)
 
     def test_long_lists_of_options_are_grouped(self):
-        for verb in ("run", "test", "serve"):
-            ungrouped = self.exits(0, "help", verb).stdout.split("\nOther options:\n")[1]
+        for verb in ("new", "run", "assess", "sweep", "test", "serve"):
+            text = self.exits(0, "help", verb).stdout
+            self.assertTrue(text.split(" options:\n")[0].endswith("\nCommon"), text)
+            ungrouped = text.split("\nOther options:\n")[1]
             self.assertEqual(ungrouped.split("\n\n")[0].count("  -"), 1, ungrouped)  # --help
 
     def test_help_fits_eighty_columns_and_names_every_option(self):

@@ -20,7 +20,7 @@ constexpr std::string_view first_examples =
     "Examples:\n"
     "  odradek run first-run       # See a loss of records beside its fix.\n"
     "  odradek new > cluster.json  # Write a scenario for your cluster.\n"
-    "  odradek assess checkout --only broker-crash  # Test one a failure.\n\n";
+    "  odradek assess checkout --only broker-crash  # Test one failure.\n\n";
 
 // `left` and, beside it from column `indent` on, `right`.
 std::string row(std::string const& left, std::string_view right)

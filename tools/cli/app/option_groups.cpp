@@ -1,17 +1,47 @@
 #include "tools/cli/app/option_groups.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 namespace odradek::cli {
 
+using OptionNames = std::vector<std::string_view>;
+
+// Empty for a command with few options.
+static OptionNames common_options(std::string_view command)
+{
+    std::map<std::string_view, OptionNames> const common{
+        {"new", {"--from", "--bootstrap-server", "--brokers", "--topics", "--kafka"}},
+        {"run", {"--seed", "--seeds", "--set", "--story", "--report", "--format"}},
+        {"assess", {"--from", "--bootstrap-server", "--only", "--accept", "--report", "--format"}},
+        {"sweep", {"--seeds", "--set", "--out", "--time-budget", "--keep-going"}},
+        {"test",
+         {"--request", "--error-paths", "--seed", "--seeds", "--env", "--allow-programs",
+          "--keep-going"}},
+        {"serve", {"--port", "--data", "--set", "--schema-registry"}},
+    };
+    auto const found = common.find(command);
+    return found != common.end() ? found->second : OptionNames{};
+}
+
 std::vector<OptionGroup> group_options(VerbInfo const& command)
 {
-    if (command.name != "run" && command.name != "test" && command.name != "serve")
+    OptionNames const common = common_options(command.name);
+    if (common.empty())
         return {{"", command.options}};
-    std::vector<std::pair<std::string_view, std::vector<std::string_view>>> const headings{
-        {"Starter", {"--request", "--login", "--record", "--program", "--without", "--profile"}},
-        {"Error path", {"--error-paths", "--only", "--accept"}},
+    std::vector<std::pair<std::string_view, OptionNames>> headings{
+        {"Common", common},
+        {"Starter", {"--login", "--record", "--program", "--without", "--profile"}},
+        {"Error path", {"--only", "--accept"}},
+        {"Assessment", {"--strict", "--no-remedies"}},
+        {"Import",
+         {"--var", "--profile", "--client-library", "--chart-version", "--command-config",
+          "--timeout", "--sample-interval", "--import-report"}},
+        {"Cluster",
+         {"--brokers", "--racks", "--topics", "--rf", "--min-isr", "--controllers", "--kafka",
+          "--name", "--machine"}},
+        {"Search", {"--strategy", "--runs"}},
         {"Scenario",
          {"--seed", "--seeds", "--variant", "--set", "--exhibit", "--with-fix", "--until",
           "--duration", "--allow", "--lenient-config", "--print-resolved"}},
@@ -38,6 +68,9 @@ std::vector<OptionGroup> group_options(VerbInfo const& command)
          {"--format", "--out", "--replace", "--report", "--quiet", "--verbose", "--color",
           "--exit-code-style"}},
     };
+    // The --profile of other commands is Spring's.
+    if (command.name != "test")
+        std::erase_if(headings, [](auto const& heading) { return heading.first == "Starter"; });
     std::vector<OptionGroup> groups(1);
     for (auto const& [title, names] : headings)
         groups.push_back({title});

@@ -14,6 +14,7 @@ struct OptionGroup {
 };
 
 // The first group has no title. It holds the operands, or all options if there are only a few.
+// The common options follow it.
 std::vector<OptionGroup> group_options(VerbInfo const& command);
 
 }  // namespace odradek::cli
