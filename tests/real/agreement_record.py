@@ -24,7 +24,7 @@ from kinds_generator import (
 SECOND = 1_000_000_000
 FIRST_HARD_NUMBER = 1001  # From here on, hard_generator.py makes the scenarios.
 # The scenarios of the published figure. Move the range after they have corrected the model.
-MIXED_NUMBERS = range(FIRST_MIXED_NUMBER, FIRST_MIXED_NUMBER + 20)
+MIXED_NUMBERS = range(FIRST_MIXED_NUMBER + 20, FIRST_MIXED_NUMBER + 40)
 UNFINISHED = ["interrupted"]  # The differences of an attempt that a resumed command repeats.
 
 

@@ -221,6 +221,11 @@ class Clients(unittest.TestCase):
         result = first_run(scenario([], aborting, {"librdkafkaConfig": {}}), code=0)
         self.assertEqual(account(result, "billing")["abortedProcessed"], 0)
 
+    def test_librdkafkas_request_timeout_has_a_warning(self):
+        for key, count in (("request.timeout.ms", 1), ("message.timeout.ms", 0)):
+            done = call("run", scenario(shop={"librdkafkaConfig": {key: 1000}}), code=0)
+            self.assertEqual(done.stderr.count(f"librdkafkaConfig/{key}"), count, done.stderr)
+
     def test_a_wrong_librdkafka_setting_is_refused_at_its_place(self):
         for key, value in (("max.block.ms", 1), ("message.timeout.ms", "soon")):
             done = call("run", scenario(shop={"librdkafkaConfig": {key: value}}), code=65)

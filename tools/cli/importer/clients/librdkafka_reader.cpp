@@ -171,6 +171,11 @@ private:
 
     void fit_timeouts()
     {
+        if (is_declared("request.timeout.ms"))
+            add_note(
+                facts_, settings_.at("request.timeout.ms"), Note::Kind::difference,
+                "the simulated client also retries after this time if a broker does not "
+                "respond, which can duplicate records; librdkafka waits for socket.timeout.ms");
         std::int64_t const delivery = number("delivery.timeout.ms");
         if (delivery <= number("linger.ms")) {
             if (is_declared("linger.ms"))
