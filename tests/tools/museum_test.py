@@ -249,7 +249,7 @@ class FoundInKafka(Case):
             ("", "simulation", "loses", "4.4.0", "1 of 1", "1 of 1"),
             ("", "simulation", "loses", "4.4.0", "0 of 1", "1 of 1"),
             ("", "simulation", "loses", "4.4.0", "1 of 1", ""),
-            ("", "not recorded", "other", "4.4.0", "1 of 1", "1 of 1"),
+            ("", "", "other", "4.4.0", "1 of 1", "1 of 1"),
             ("", "simulation", "not counted", "4.4.0", "1 of 1", "1 of 1"),
             ("KAFKA-1", "simulation", "loses", "4.4.0", "1 of 1", "1 of 1"))])
         self.assertEqual(re.findall(r"\s(\d+)[\s,]", text.split("|")[0]), ["2", "1"])

@@ -23,7 +23,7 @@ DISCOVERIES = {
     "reading": "found by reading Kafka's code",
     "real run": "found by a run on real brokers",
     "report": "taken from a report",
-    "not recorded": "",  # It has no row.
+    "": "",  # Unknown; it has no row.
 }
 HARMFUL = ("loses", "duplicates", "blocks")
 NOT_COUNTED = "not counted"
