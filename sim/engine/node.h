@@ -256,7 +256,8 @@ public:
 
     // -- Disk. Network wishes written after one of these wait until it is complete. If it fails,
     // on_disk_error follows, and of the wishes after it those for the same file and requests are
-    // dropped, answers become closed connections. Timers wait for nothing and always count.
+    // dropped. A response becomes the model's error response, or else a closed connection. Timers
+    // wait for nothing and always count.
     // The file is there from here on, as after env.open(): for one that an earlier wish removes.
     void create(FileId file) { add(WishKind::create).file = file; }
     void append(FileId file, Ref<Blob> blob)
