@@ -120,13 +120,14 @@ static std::optional<Reproduction> reproduce_in_one_run(Faults& faults, sim::Dur
                                                         Context const& context)
 {
     // A later moment can follow a timer, whose phase differs between the scenarios.
-    bool const waits_again = std::any_of(faults.begin() + 1, faults.end(), [](Fault const& fault) {
-        return fault.moment.is_event();
-    });
+    auto const waits = [](Fault const& fault) { return fault.moment.is_event(); };
+    bool const waits_again = std::any_of(faults.begin() + 1, faults.end(), waits);
     sim::Duration const margin = waits_again ? context.space.duration : 2_s;
     Faults expected = faults;
-    for (Fault& fault : expected)
-        fault.at = fault.at + std::max(shift, 0_s) + margin;
+    // A margin delays the final healing, on which a race can depend. Fixed times need none.
+    if (std::ranges::any_of(faults, waits))
+        for (Fault& fault : expected)
+            fault.at = fault.at + std::max(shift, 0_s) + margin;
     kafka::ReadResult read = read_back(with_faults(subject.scenario, expected, context.space));
     if (read.has_errors())
         return {};
