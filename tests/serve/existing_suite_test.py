@@ -148,6 +148,16 @@ class Definitions(SuiteCase):
         self.assertEqual(refused.returncode, 65)
         self.assertIn("compose.yaml", refused.stderr)
 
+    def test_a_mounted_file_with_binary_data_is_refused(self):
+        self.write("server.properties", "node.id=1\nx\1\n")
+        refused = odradek("serve", self.write("compose.yaml", """
+services:
+  kafka:
+    image: apache/kafka:4.1.0
+    volumes: ["./server.properties:/mnt/shared/config/server.properties"]"""))
+        self.assertEqual(refused.returncode, 65, refused.stderr)
+        self.assertIn("server.properties:2", refused.stderr)
+
 
 class Commands(SuiteCase):
     def wrap(self, code, *options):

@@ -202,7 +202,7 @@ private:
             return false;
         std::string const file = normal_path(service.context / found.back().source);
         return read_topic_script(
-            {YamlNode::Kind::scalar, {file, 1}, "", load_input(file).text, {}, file}, read_);
+            {YamlNode::Kind::scalar, Origin{file, 1}, "", load_input(file).text, {}, file}, read_);
     }
 
     // Reads the topics that the service creates. read_compose() reads the command itself, but not a

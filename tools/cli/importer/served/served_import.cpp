@@ -156,8 +156,8 @@ private:
         std::string const file = compose_->host_path(service, mounted);
         std::vector<SpringDocument> unused;
         if (!mounted.empty() && is_present(file) && mounted_files_.insert(file).second)
-            read_properties_text({{file, 1}, load_input(file).text}, compose_->options, facts_,
-                                 unused);
+            read_properties_text({Origin{file, 1}, load_input(file).text}, compose_->options,
+                                 facts_, unused);
     }
 
     static std::optional<std::int32_t> first_published_port(ComposeService const& service)
