@@ -45,6 +45,7 @@ test  py:zstandard               python3-zstandard   python3-zstandard   python-
 test  py:yaml                    python3-yaml        python3-pyyaml      python-yaml     py3-yaml      python3-PyYAML         -
 test  cmd:openssl                openssl             openssl             openssl         openssl       openssl                openssl
 test  cmd:curl                   curl                curl                curl            curl          curl                   curl
+test  cmd:jq                     jq                  jq                  jq              jq            jq                     jq
 test  cmd:parallel               parallel            parallel            parallel        parallel      gnu_parallel           parallel
 test  cmd:xz                     xz-utils            xz                  xz              xz            xz                     xz
 dev   cmd:mold                   mold                -                   mold            -             -                      -
