@@ -463,8 +463,8 @@ class IdleFetches(Case):
     def test_an_idle_consumer_costs_few_events(self):
         idle = {**PRODUCER, "records": 1}
         reader = {"type": "reader", "topics": ["t"], "config": {"fetch.max.wait.ms": 10}}
-        without, with_reader = (self.result(scenario(p=idle, **more))["counts"]["events"]
-                                for more in ({}, {"r": reader}))
+        without, with_reader = (self.result(case)["counts"]["events"]
+                                for case in (scenario(p=idle), scenario(p=idle, r=reader)))
         self.assertLess(with_reader - without, 500)  # It fetches 4,000 times.
 
     def test_parked_fetches_of_consumers_change_no_outcome(self):
