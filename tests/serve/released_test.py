@@ -1,6 +1,8 @@
 """Files that earlier releases wrote are read without loss; see tests/released/README.md."""
 import json
+import os
 import shutil
+import sys
 import tempfile
 import unittest
 from contextlib import closing
@@ -27,6 +29,11 @@ def violations(run):
     return {(one["name"], one["count"]) for one in run["violations"]}
 
 
+def longest_waits(run):
+    return {one["name"]: max(one["longest"]["parts"], key=lambda part: part["ns"])["kind"]
+            for one in run["delays"]}
+
+
 class ReleaseCase(unittest.TestCase):
     release: str
 
@@ -48,7 +55,7 @@ class ReleaseCase(unittest.TestCase):
     def document(self, codes, *words):
         return json.loads(self.call(codes, *words, "--format", "json"))
 
-    def check_replays(self, *folders):
+    def check_replays(self, *folders, topic="orders"):
         for folder in folders:
             with self.subTest(folder):
                 stored = only_run(self.stored(f"{folder}/result.json"))
@@ -58,7 +65,7 @@ class ReleaseCase(unittest.TestCase):
                 self.assertEqual(replayed["records"]["inLog"], stored["records"]["inLog"])
                 self.assertEqual(key_paths(stored) - key_paths(replayed), set())
                 self.call([0], "explain", folder)
-                self.assertIn("orders", self.call([0], "kafka-topics", "--list", "--run", folder))
+                self.assertIn(topic, self.call([0], "kafka-topics", "--list", "--run", folder))
 
 
 class ReleasedTest(ReleaseCase):
@@ -160,6 +167,30 @@ class SecurityAndServicesTest(ReleaseCase):
     def test_a_recording_decodes_records_without_the_schema_files(self):
         self.assertIn('"customer":"alice"',
                       self.call([0], "explain", "tested-passed", "--record", "feed[0]#0"))
+
+
+class StarterAndDelaysTest(ReleaseCase):
+    release = "78be0c29"
+
+    def test_a_starter_scenario_logs_in_and_checks_its_flow(self):
+        if os.environ.get("ODRADEK_VIRTUAL_TIME") == "false":
+            self.skipTest("this build has no virtual time")
+        shop = ROOT / "tests/programs/fixtures/small_shop.py"
+        result = json.loads(self.call(
+            [0], "test", "starter.json", "--seed", "1", "--format", "json", "--env",
+            f"PYTHONPATH={ROOT / 'tests/serve'}", "--", sys.executable, "-B", "-S", shop, "placed"))
+        flow, = result["results"][0]["flows"]
+        self.assertEqual(flow["name"], "order")
+        self.assertGreater(flow["inputs"], 50)
+
+    def test_a_recording_with_the_steps_of_a_caller_replays(self):
+        self.check_replays("tested", topic="placed")
+
+    def test_delays_keep_their_fields_and_reasons(self):
+        self.check_replays("delays")
+        stored = only_run(self.stored("delays/result.json"))
+        replayed = only_run(self.document([0], "replay", "delays", "--until", "1h"))
+        self.assertEqual(*(longest_waits(run) for run in (stored, replayed)))
 
 
 if __name__ == "__main__":
