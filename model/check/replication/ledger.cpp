@@ -14,9 +14,9 @@ namespace odradek::kafka::check {
 namespace {
 
 std::string append_text(BrokerId broker, RecordBatch const& batch, TopicPartition partition,
-                        Names const& names)
+                        Names const& names, std::string_view verb = "appends")
 {
-    return fmt::format("broker-{} appends {} to {} at offset {} (epoch {})", broker.value,
+    return fmt::format("broker-{} {} {} to {} at offset {} (epoch {})", broker.value, verb,
                        records_text(batch, names), names.partition(partition),
                        batch.base_offset.value, batch.leader_epoch.value);
 }
@@ -307,7 +307,11 @@ std::vector<Proof> Ledger::life_of(RecordBatch const& batch, TopicPartition part
     std::vector<Copy> const copies = copies_of(batch, partition, offset);
     for (Copy const& copy : copies) {
         offset = copy.batch->base_offset;
-        life.push_back({copy.appended, append_text(copy.broker, *copy.batch, partition, names)});
+        auto const original = std::ranges::find_if(
+            copies, [&](Copy const& other) { return same_batch(*other.batch, *copy.batch); });
+        life.push_back(
+            {copy.appended, append_text(copy.broker, *copy.batch, partition, names,
+                                        &*original == &copy ? "appends" : "replicates")});
         bool const had_it = copy.appended.time <= acknowledged.time &&
                             (copy.cut == nullptr || copy.cut->cut.event > acknowledged.event);
         std::string const holder = fmt::format("broker-{}", copy.broker.value);

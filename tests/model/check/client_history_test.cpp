@@ -329,10 +329,10 @@ TEST_CASE("who had a lost record when it was acknowledged is who had it then")
     court.leads(2, 1, 0);
     CHECK(court.proof("leader-has-committed") ==
           "broker-1 appends payments[0]#0 to orders-0 at offset 0 (epoch 0)\n"
-          "broker-2 appends payments[0]#0 to orders-0 at offset 0 (epoch 0)\n"
+          "broker-2 replicates payments[0]#0 to orders-0 at offset 0 (epoch 0)\n"
           "broker-2 truncates its log to offset 0\n"
           "payments[0] receives the acknowledgement (acks=all); the record is on broker-1\n"
-          "broker-3 appends payments[0]#0 to orders-0 at offset 0 (epoch 0)\n"
+          "broker-3 replicates payments[0]#0 to orders-0 at offset 0 (epoch 0)\n"
           "broker-2 becomes leader of orders-0 (epoch 1) with log end offset 0, so it does not "
           "have the record\n");
 }
