@@ -253,7 +253,7 @@ constexpr CauseRow setting_cause_rows[] = {
      .title = "a replica that lost records is trusted",
      .summary = "Kafka trusts the log of an in-sync replica or last leader even after a power loss "
                 "or disk failure has shortened it. By default, records are acknowledged before "
-                "they are flushed.",
+                "they are flushed; flush.messages=1 protects them from a power loss.",
      .pattern = "a replica restarts with a shorter log, and becomes leader or stays in the ISR",
      .scope = CauseScope::topic},
     {.name = "last-known-leader-lacks-records",
