@@ -86,6 +86,15 @@ class AdviceTest(ImportTest):
                           if step["do"] == "power-loss"], ["rack:b"])
         self.assertEqual(self.imported({}, "--racks", "a,b,c").differences, "")
 
+    def test_combined_nodes_in_three_racks_lose_one_rack(self):
+        voters = "controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093"
+        result = self.imported({
+            f"server-{i}.properties":
+                f"process.roles=broker,controller\nnode.id={i}\nbroker.rack=r{i}\n{voters}\n"
+            for i in (1, 2, 3)})
+        self.assertNotIn("the rack", result.differences)
+        self.assertIn("rack:r1", [step.get("target") for step in result.scenario["timeline"]])
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -55,7 +55,7 @@ class JavaClientTest(ClientTest):
         result = self.imported(properties("acks=0", "acks=1", "group.id=billing",
                                           "enable.auto.commit=false", "retry.backoff.ms=250"))
         self.assertEqual(producer(result)["config"],
-                         {"acks": "1", "enable.idempotence": "false", "retry.backoff.ms": "250"})
+                         {"acks": "1", "retry.backoff.ms": "250"})
         self.assert_has(consumer(result), {"group": "billing", "commit": "sync"})
         self.assertEqual(consumer(result)["config"],
                          {"enable.auto.commit": "false", "retry.backoff.ms": "250"})

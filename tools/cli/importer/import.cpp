@@ -179,18 +179,21 @@ std::string scenario_warnings(std::vector<kafka::Diagnostic> const& warnings,
                               importer::Element const& scenario)
 {
     constexpr std::size_t limit = 5;
-    std::string text;
-    for (std::size_t i = 0; i < std::min(warnings.size(), limit); ++i) {
-        kafka::Diagnostic const& warning = warnings[i];
+    std::vector<std::string> lines;  // One setting can configure several workloads.
+    for (kafka::Diagnostic const& warning : warnings) {
         importer::Origin const origin = origin_at(scenario, warning.pointer);
-        text += sim::one_line(fmt::format(
+        std::string line = sim::one_line(fmt::format(
             "{}: warning: {}{}{}", origin.file.empty() ? "odradek" : place_of(origin),
             warning.message, warning.suggestion.empty() ? "" : "; ", warning.suggestion));
-        text += '\n';
+        if (lines.size() >= limit || std::ranges::count(lines, line) == 0)
+            lines.push_back(std::move(line));
     }
-    if (warnings.size() > limit)
+    std::string text;
+    for (std::size_t i = 0; i < std::min(lines.size(), limit); ++i)
+        text += lines[i] + '\n';
+    if (lines.size() > limit)
         text += fmt::format("odradek: `odradek run FILE` shows {}\n",
-                            counted(warnings.size() - limit, "more warning"));
+                            counted(lines.size() - limit, "more warning"));
     return text;
 }
 

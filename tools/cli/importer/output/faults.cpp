@@ -32,7 +32,7 @@ bool reports_assumed_majority(ClusterPlan const& plan, std::string const& rack, 
 {
     auto const& quorum = plan.quorum_racks;
     auto const members = std::ranges::count(quorum.value, rack);
-    if (!quorum.origin.file.empty() || 2 * members < std::ssize(quorum.value))
+    if (!quorum.origin.file.empty() || members == 0 || 2 * members < std::ssize(quorum.value))
         return false;
     ledger.difference(quorum.origin, "",
                       fmt::format("the rack {} is assumed to have {} of the quorum's {} servers, "

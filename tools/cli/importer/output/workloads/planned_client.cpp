@@ -75,10 +75,6 @@ PlannedClient plan_client(ClientFacts const& client, ClusterPlan const& plan, Le
     config = resolve_settings(client.settings, clients::scope_of(client.role), plan.target, ledger);
     remove_custom_partitioner(config, plan.target.kafka, ledger);
     remove_custom_assignors(config, ledger);
-    if (client.role == ClientFacts::Role::producer &&
-        !kafka::resolve_producer_config(plan.target.kafka, values_of(config)).enable_idempotence)
-        set_if_absent(config, "enable.idempotence", "false",
-                      "acks, retries or the in-flight limit rules out idempotence");
     for (Setting const& field : client.fields) {
         if (field.key == clients::whole_workload)
             planned.assumed += (planned.assumed.empty() ? "" : "; ") + field.reason;
