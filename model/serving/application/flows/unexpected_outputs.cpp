@@ -242,8 +242,11 @@ void check_outputs_without_input(FlowCheckContext& context)
                });
     };
     if (std::any_of(context.sources.begin(), context.sources.end(), may_lack_inputs))
-        return context.notice("flow-outputs-unmatched", "no input is known for some outputs",
-                              unmatched);
+        return context.notice(
+            "flow-outputs-unmatched",
+            "some outputs have no known input, which is normal if a call failed or "
+            "a program was killed before the input's ID was reported",
+            unmatched);
     context.findings.verdicts.exercised(law("output-without-input"), context.totals.outputs);
     if (unmatched.empty())
         return;

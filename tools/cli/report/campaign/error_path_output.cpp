@@ -119,15 +119,22 @@ std::string cell_title(kafka::ErrorPathCell const& cell)
                                      cell.parent.empty() ? "" : ", together with " + cell.parent));
 }
 
+bool is_waiting(kafka::ErrorPathCell const& cell)
+{
+    return cell.fault == kafka::OperationFault::hangs &&
+           cell.reaction == kafka::ErrorPathCell::Reaction::retrying;
+}
+
 std::string cell_reaction_text(kafka::ErrorPathCell const& cell)
 {
     constexpr std::array<char const*, kafka::cell_reaction_names.size()> verbs{
         "", "gave up", "exited", "was still making attempts"};
-    return cell.reaction == kafka::ErrorPathCell::Reaction::none
-               ? ""
-               : fmt::format("it {} ({} for all inputs together)",
-                             verbs.at(static_cast<std::size_t>(cell.reaction)),
-                             counted(cell.attempts, "attempt"));
+    if (cell.reaction == kafka::ErrorPathCell::Reaction::none)
+        return "";
+    return fmt::format("it {} ({} in total)",
+                       is_waiting(cell) ? "was still waiting"
+                                        : verbs.at(static_cast<std::size_t>(cell.reaction)),
+                       counted(cell.attempts, "attempt"));
 }
 
 nlohmann::ordered_json error_path_json(ErrorPathTable const& table)

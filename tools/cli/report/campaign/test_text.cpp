@@ -153,12 +153,6 @@ std::string test_next_commands(RunRecord const& run, std::string const& repeat)
     return text;
 }
 
-bool is_waiting(kafka::ErrorPathCell const& cell)
-{
-    return cell.fault == kafka::OperationFault::hangs &&
-           cell.reaction == kafka::ErrorPathCell::Reaction::retrying;
-}
-
 // The cells of one group usually fail for one reason: all kills of a program, the errors of a send,
 // or those of all requests to one server.
 std::pair<std::string, std::string> finding_group(kafka::ErrorPathCell const& cell)
@@ -192,8 +186,11 @@ std::string error_path_findings(CampaignResult const& result, std::size_t part, 
         for (std::string const& cause : test_details(*run).causes)
             text += wrapped_message("  cause:   ", cause);
         if (is_waiting(*cell))
-            text += "  hint:    a dropped request never gets a response; it needs a client-side "
-                    "timeout\n";
+            text += wrapped_message(
+                "  hint:    ",
+                "a dropped request never gets a response, so the client needs its own deadline, "
+                "such as a read timeout, an asynchronous timeout or a watchdog; TCP keepalives "
+                "and a server's statement timeout do not end the wait");
         for (kafka::Notice const& notice : run->result.notices)
             if (notice.name == "acks-0-dropped" && notice.about.starts_with(cell->program + "["))
                 text += wrapped_message("  note:    ", notice.what);
