@@ -151,7 +151,7 @@ def generated_summary(path: pathlib.Path) -> str:
     return textwrap.fill(
         f"In {len(lines)} generated scenarios with all kinds of faults, which were not used to "
         f"correct the model, {seed_share(lines)} % of single seeds had the verdict of Kafka 4.4.0. "
-        f"Kafka violated a guarantee in {violated or 'none'} of them. "
+        f"Kafka violated a guarantee in {violated} of them. "
         f"The median seed's longest delay was within 25 % of Kafka's in {close} of them.", 120)
 
 

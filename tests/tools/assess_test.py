@@ -188,6 +188,16 @@ class Remedies(Case):
         (self.folder / "producer.properties").write_text("bootstrap.servers=kafka:9092\nacks=1\n")
         result = self.assess("--from=producer.properties", "leader-cut-off", code=1)
         self.assertEqual(result["remedies"][0]["changes"][0]["location"], "producer.properties:2")
+        self.assertEqual(len(pointers(result)), 1)  # acks=all restores idempotence.
+
+    def test_a_remedy_names_no_line_for_a_default(self):
+        given = cluster()
+        given["cluster"].pop("config", None)
+        given["topics"]["orders"].pop("config", None)
+        (self.folder / "case.json").write_text(json.dumps(given))
+        done = odradek("assess", "case.json", "--only", "followers-behind", "--seeds", 4,
+                       cwd=self.folder, code=1)
+        self.assertIn("to 2 (not set in case.json)", " ".join(done.stdout.split()))
 
 
 class Files(Case):

@@ -37,13 +37,16 @@ struct AssessArguments : ScenarioArguments {
 
 using Locator = std::function<std::string(std::string const&)>;
 
+std::optional<kafka::Node> json_of(ScenarioText const& file)
+{
+    kafka::Diagnostics unused;
+    return kafka::parse_json(file.text, unused.add_text(file.name, file.text), unused);
+}
+
 // Finds the line of a setting, or of the object to which it must be added.
 Locator locator_in(ScenarioText const& file)
 {
-    kafka::Diagnostics unused;
-    return [name = file.name,
-            root = kafka::parse_json(file.text, unused.add_text(file.name, file.text), unused)](
-               std::string pointer) {
+    return [name = file.name, root = json_of(file)](std::string pointer) {
         for (; root && !pointer.empty(); pointer.erase(pointer.rfind('/')))
             if (kafka::Node const* const node = kafka::value_at(*root, pointer))
                 return fmt::format("{}:{}", name, node->place.line);
@@ -218,7 +221,11 @@ ExitCode assess_command(AssessArguments const& arguments)
     Workers workers{std::make_shared<CampaignRunner>(jobs, arguments.quiet, budget_ms)};
     Assessment const result = run_assessment(std::move(*scenario), std::move(options), workers);
     workers.runner->progress.clear();
-    Output output{result, workers, input.locate,
+    auto const is_inherited = [root = json_of(input.text)](std::string const& pointer) {
+        return root && pointer.find("/config/") != std::string::npos &&
+               kafka::value_at(*root, pointer) == nullptr;
+    };
+    Output output{result, workers, input.locate, is_inherited,
                   arguments.lenient_config ? " --lenient-config" : ""};
     save_runs(output, arguments.out);
     print_assessment(output, arguments, std::move(reports), color);

@@ -17,6 +17,8 @@ struct Output {
     Workers const& workers;
     // "file:line" for a JSON pointer; empty if it is not known.
     std::function<std::string(std::string const&)> locate;
+    // True for a Kafka key that is not set at its pointer. `locate` finds the enclosing object.
+    std::function<bool(std::string const&)> is_inherited;
     std::string run_options{};                   // Needed to run the saved scenarios.
     std::map<RunScenario, std::string> files{};  // The paths of the saved scenarios.
 

@@ -56,7 +56,9 @@ std::string changes_text(Output const& output, std::vector<SafeSetting> const& c
 {
     std::vector<std::string> parts;
     for (SafeSetting const& change : changes) {
-        std::string const location = output.locate(change.pointer);
+        std::string location = output.locate(change.pointer);
+        if (!location.empty() && output.is_inherited(change.pointer))
+            location = "not set in " + location.substr(0, location.rfind(':'));
         bool const is_removed = change.replacement.empty();
         std::string const assumption = output.result.file.assumptions.text_for(change.pointer);
         parts.push_back(fmt::format("{} {} of {}{} ({})",
@@ -117,6 +119,21 @@ std::vector<Finding const*> with_status(Assessment const& result, Status status)
 {
     return distinct_findings(result.findings,
                              [&](Finding const& finding) { return finding.status == status; });
+}
+
+std::string risk_note(Assessment const& result, std::string lead, Finding const& finding)
+{
+    Harm const& harm = finding.harm;
+    if (finding.status == Status::accepted &&
+        std::ranges::none_of(result.options.accepted,
+                             [&](std::string const& value) { return harm.is_named_by(value); }))
+        lead += " by the scenario's expect.allow";
+    std::string const note = fmt::format("{}: {}", lead, finding_sentence(finding));
+    if (!harm.cause)
+        return note + ".";
+    std::string const& title = harm.cause->title;
+    return fmt::format("{} ({}see `odradek causes {}`).", note, title.empty() ? "" : title + "; ",
+                       harm.cause->name);
 }
 
 }  // namespace
@@ -256,13 +273,15 @@ std::vector<Advice> advice_of(Output const& output)
 std::string other_harm_note(Assessment const& result)
 {
     std::vector<std::string> texts;
+    std::set<std::string> harms;
     std::set<std::size_t> rows;
     for (Finding const& finding : result.findings)
         if (HarmKind const kind = finding.harm.kind;
             result.fails(finding) && rows.insert(finding.row).second &&
             kind > HarmKind::duplicates && kind != HarmKind::failed_sends &&
-            std::ranges::count(texts, finding.harm.text) == 0)
-            texts.push_back(finding.harm.text);
+            harms.insert(finding.harm.text).second)
+            texts.push_back(
+                fmt::format("{} in \"{}\"", finding.harm.text, all_failures()[finding.row].title));
     return texts.empty() ? "" : fmt::format("Not in the columns: {}.", fmt::join(texts, "; "));
 }
 
@@ -283,9 +302,7 @@ std::vector<std::string> risk_notes(Assessment const& result)
                                        {Status::accepted, "Accepted"}})
         for (Finding const* finding : with_status(result, status))
             if (!result.fails(*finding))
-                notes.push_back(
-                    fmt::format("{}: {}{}.", lead, finding_sentence(*finding),
-                                finding->harm.cause ? " (" + finding->harm.cause->name + ")" : ""));
+                notes.push_back(risk_note(result, lead, *finding));
     return notes;
 }
 
@@ -317,7 +334,7 @@ std::string fixed_note(Output const& output)
         return "";
     return fmt::format("With {}, it {}: {}",
                        result.remedies.size() == 1 ? "that change" : "these changes",
-                       !result.fixed_passes   ? "was not assessed"
+                       !result.fixed_passes   ? "was not assessed again before the stop"
                        : *result.fixed_passes ? "passes"
                                               : "does not pass yet",
                        output.file_of(result.fixed));

@@ -8,7 +8,7 @@ std::vector<Failure> const& all_failures()
     // clang-format off
     static std::vector<Failure> const failures{
         {"no-fault", "no fault", Severity::none, {{{cluster}, "[]", "120s", "", true}}},
-        {"own-timeline", "the file's own faults", Severity::own, {}, "the file has none"},
+        {"own-timeline", "the scenario's own faults", Severity::own, {}, "it has none"},
         {"rolling-restart", "a rolling restart", Severity::single, {
             {{cluster}, R"([{"at": "$start", "do": "rolling-restart"}])", "$brokerRoll"},
             {{cluster}, R"([{"at": "$start", "do": "rolling-restart", "target": "$voters"}])",
