@@ -460,6 +460,10 @@ std::string summary_body(Report const& report, std::string const& next, Paint co
         if (std::ranges::count(body, '\n') <= height)
             break;
     }
+    // Essential entries always stay, so only the blank lines between them can still go.
+    for (std::size_t blank = 0; std::ranges::count(body, '\n') > height &&
+                                (blank = body.rfind("\n\n")) != std::string::npos;)
+        body.erase(blank, 1);
     std::ptrdiff_t const spare = next.empty() ? 0 : height - std::ranges::count(body, '\n');
     return header + body + (spare > 0 ? "  Add -v for the full result.\n" : "") + command +
            (spare > 1 ? "\n" : "");
