@@ -98,10 +98,7 @@ def check_default_text(program, run):
     if len(text.splitlines()) > 24:
         yield "summary: more than 24 lines"
     label = "(?:longest write outage|unavailable for writes for|writes again within|progress for)"
-    if "did not end before the final healing" in " ".join(text.split()):
-        if longest_ns(run) < UNIT_NS["s"]:
-            yield "summary: an outage that did not end, but none of 1 s"
-    elif re.search(label, " ".join(text.split())) or "not shown" not in text:
+    if re.search(label, " ".join(text.split())) or "not shown" not in text:
         yield from check_longest_outage("summary", label, " ".join(text.split()), run)
 
 

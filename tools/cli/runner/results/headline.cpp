@@ -145,8 +145,9 @@ std::string longest_outage(cli::RunRecord const& record)
     kafka::OutageResult const& outages = longest->outages;
     sim::Duration const time = outages.unwritable.longest;
     if (outages.unwritable.reached_healing && time >= noticeable)
-        return fmt::format("a write outage of {} did not end before the final healing",
-                           longest->name);
+        return fmt::format("{} was unavailable for writes for {} or more, and an outage did not "
+                           "end before the final healing",
+                           longest->name, approximate_text(time));
     if (time < noticeable)
         return "every partition accepted writes again within " +
                approximate_text(std::max(time, millisecond));

@@ -123,7 +123,7 @@ Setup make_setup(kafka::Scenario const& file, std::set<std::string> const& targe
     if (std::ranges::any_of(file.timeline, [](kafka::Step const& step) {
             return step.action.verb == kafka::Verb::set_workload;
         }))
-        setup.changes.emplace_back("set-workload steps apply only with the file's own faults");
+        setup.changes.emplace_back("set-workload steps apply only with the scenario's own faults");
     // A run continues by itself until the cluster has recovered.
     if (kafka::Run& run = setup.scenario.run;
         run.max_settle_extension >= run.settle && !kafka::uses_share_groups(file))
