@@ -78,6 +78,21 @@ class KeepingUp(unittest.TestCase):
             runs = call_json("run", given, "--seeds", 40)[1]["variants"][0]["runs"]
             self.assertEqual([run["seed"] for run in runs if harm(run, "backlog")], [], consumer)
 
+    def test_random_faults_count_for_a_backlog_by_the_time_that_they_take(self):
+        # The consumer is 88 % busy, and each fault takes a share of its time.
+        link = {"do": "link", "target": "controller:0", "with": {"latency": "1ms"}}
+        pause = {"do": "pause", "target": "client:billing"}
+        for fault, length, least, most in ((link, "1s", 0, 0), (pause, "50ms", 0, 0),
+                                           (pause, "1500ms", 25, 40)):
+            given = healthy("classic")
+            given["run"]["duration"] = "120s"
+            given["workloads"]["shop"] |= {"rate": "2/s", "arrival": "poisson"}
+            given["workloads"]["billing"]["processingPerRecord"] = "440ms"
+            given["chaos"] = {"from": "6s", "faults": [fault | {"for": length, "every": "4s"}]}
+            runs = call_json("run", given, "--seeds", 40)[1]["variants"][0]["runs"]
+            behind = sum(bool(harm(run, "backlog")) for run in runs)
+            self.assertTrue(least <= behind <= most, (fault, length, behind))
+
     def test_a_small_overload_counts_although_it_would_end(self):
         endings: tuple[dict, ...] = ({"records": 600}, {"stop": "110s"}, {})
         for ending in endings:

@@ -11,7 +11,9 @@ std::optional<Scenario> continued_scenario(Scenario scenario, std::vector<Deed> 
     for (Deed const& step : steps) {
         if (step.at > moment)
             break;
-        if (step.chaos || step.step >= last.size())
+        if (step.chaos)
+            continue;
+        if (step.step >= last.size())
             return std::nullopt;
         last[step.step] = &step;
     }
@@ -34,7 +36,11 @@ std::optional<Scenario> continued_scenario(Scenario scenario, std::vector<Deed> 
         if (auto* const producer = std::get_if<ProducerWorkload>(&workload.is))
             producer->records.reset();
     }
-    scenario.chaos.reset();
+    // Random faults are part of the load, so they keep coming at their rate.
+    if (scenario.chaos && scenario.chaos->from > elapsed)
+        scenario.chaos.reset();
+    else if (scenario.chaos && scenario.chaos->until > elapsed)
+        scenario.chaos->until = duration;
     scenario.run.duration = duration;
     scenario.run.ends_when_recovered = false;
     scenario.expect = {};
