@@ -209,14 +209,23 @@ std::vector<GrowingBacklog> Cluster::lasting_backlogs() const
     std::erase_if(backlogs, [&](GrowingBacklog const& backlog) {
         if (!backlog.may_be_chance() || !result_.inconclusive_because.empty())
             return false;
-        sim::Instant const end = backlog.to + (backlog.to - backlog.from) * factor;
+        sim::Duration const period = backlog.to - backlog.from;
+        sim::Instant const end = backlog.to + period * factor;
         auto scenario = continued_scenario(*scenario_, deeds(), backlog.to, end - sim::Instant{});
         if (!scenario)
             return false;
         HitCollector const discarded_hits;
         Cluster longer(std::make_shared<Scenario const>(*std::move(scenario)), seed_);
+        BacklogFigures const& figures = longer.parts_->backlogs;
+        std::int64_t const initial = backlog.records - (backlog.arrived - backlog.done);
+        for (sim::Instant time = backlog.to + period; time + period < end; time = time + period) {
+            longer.run_until(time + period);
+            if (auto const result = figures.has_caught_up(backlog, time, initial))
+                return *result;
+        }
         longer.run_until(end - 1_ms);
-        return longer.parts_->backlogs.has_caught_up(backlog);
+        return figures.has_caught_up(backlog, end - period * (factor / 4), backlog.records - 1)
+            .value_or(false);
     });
     return backlogs;
 }

@@ -13,6 +13,7 @@
 #include "model/check/clients/readers.h"
 #include "model/check/groups/processed_records.h"
 #include "model/check/history.h"
+#include "model/check/partition_map.h"
 #include "model/check/records/consumption.h"
 
 namespace odradek::kafka::check {
@@ -50,7 +51,7 @@ public:
         bool read_uncommitted{false};  // Received transactional records with read_uncommitted.
     };
     struct Group {
-        std::map<TopicPartition, Partition> partitions;
+        PartitionMap<Partition> partitions;
         std::map<TopicId, sim::Instant> first_positions;  // By the first ID of the topic's name.
         RecordSet received;
         ProcessedRecords work;

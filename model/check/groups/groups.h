@@ -14,6 +14,7 @@
 #include "model/check/groups/group_coordinators.h"
 #include "model/check/groups/record_set.h"
 #include "model/check/offset_ranges.h"
+#include "model/check/partition_map.h"
 #include "model/check/verdicts.h"
 
 namespace odradek::kafka::check {
@@ -132,7 +133,7 @@ private:
     std::set<std::string> external_;
     GroupCoordinators coordinators_;
     std::map<TopicPartition, Epoch> coordinator_epochs_;
-    std::map<std::string, std::map<TopicPartition, Progress>> progress_;  // By group.
+    std::map<std::string, PartitionMap<Progress>> progress_;  // By group.
 };
 
 }  // namespace odradek::kafka::check

@@ -13,6 +13,7 @@
 #include "model/base/observations/groups.h"
 #include "model/base/observations/observation.h"
 #include "model/check/groups/record_set.h"
+#include "model/check/partition_map.h"
 
 namespace odradek::kafka::check {
 
@@ -46,7 +47,7 @@ private:
     };
 
     // By client, oldest first.
-    std::map<TopicPartition, std::map<std::uint32_t, std::list<Poll>>> polls_;
+    PartitionMap<std::map<std::uint32_t, std::list<Poll>>> polls_;
     std::map<std::uint32_t, bool> commits_first_;  // By client.
     RecordSet processed_;
     RecordSet repeated_;

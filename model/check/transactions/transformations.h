@@ -13,6 +13,7 @@
 
 #include "model/check/groups/committed_offsets.h"
 #include "model/check/offset_ranges.h"
+#include "model/check/partition_map.h"
 #include "model/check/storage/removals.h"
 #include "model/check/verdicts.h"
 
@@ -58,7 +59,7 @@ private:
         std::string name;
         bool exactly_once{false};
         bool at_most_once{false};
-        std::map<TopicPartition, OffsetRanges> inputs{};  // Which records it was given.
+        PartitionMap<OffsetRanges> inputs{};  // Which records it was given.
         std::map<TopicPartition, Progress> progress{};
         std::set<TopicPartition> outputs{};
     };

@@ -132,7 +132,7 @@ void BacklogFigures::observe(Observation const& observation)
     // A partition counts from its first position, even if its records never get their turn.
     auto const add_start = [&](std::uint32_t client, TopicPartition id, Offset position) {
         if (client < series_of_client_.size())
-            series_[series_of_client_[client]].processed_to.try_emplace(id, position);
+            series_[series_of_client_[client]].processed_to.get(id, position);
     };
     if (auto const* const work = get_if<RecordsProcessed>(&observation))
         add_progress(work->client, work->partition, work->from, work->to);
@@ -150,7 +150,7 @@ void BacklogFigures::observe(Observation const& observation)
 void BacklogFigures::add_progress(std::uint32_t client, TopicPartition id, Offset from, Offset to)
 {
     Series& series = series_.at(series_of_client_.at(client));
-    Offset& end = series.processed_to.try_emplace(id, from).first->second;
+    Offset& end = series.processed_to.get(id, from);
     series.processed += std::max<std::int64_t>(to - std::max(end, from), 0);
     series.skipped += std::max<std::int64_t>(from - end, 0);
     end = std::max(end, to);
@@ -312,24 +312,28 @@ std::vector<GrowingBacklog> BacklogFigures::results(Situation const& cluster,
     return results;
 }
 
-bool BacklogFigures::has_caught_up(GrowingBacklog const& earlier) const
+std::optional<bool> BacklogFigures::has_caught_up(GrowingBacklog const& earlier, sim::Instant since,
+                                                  std::int64_t records) const
 {
     auto const& samples = std::ranges::find_if(series_, [&](Series const& series) {
                               return series.identity.account == earlier.account &&
                                      series.identity.is_producer == earlier.is_producer;
                           })->samples;
-    sim::Instant const last_quarter = sim::Instant{} + interval_ * (backlog_samples * 3 / 4);
-    std::span<Sample const> const end{
-        std::ranges::lower_bound(samples, last_quarter, {}, &Sample::time), samples.end()};
+    std::span<Sample const> const end{std::ranges::lower_bound(samples, since, {}, &Sample::time),
+                                      samples.end()};
     if (end.size() < min_samples_per_quarter)
-        return false;
+        return std::nullopt;
     auto const start = std::ranges::lower_bound(samples, earlier.from, {}, &Sample::time);
+    std::int64_t const floor = std::ranges::min(end, {}, &Sample::backlog).backlog;
+    if (end.back().dropped != start->dropped ||
+        !is_within_chance(floor - earlier.records, end.back().arrived() - start->arrived()))
+        return false;
     std::int64_t const arrived = (end.back().arrived() - end.front().arrived()) *
                                  (earlier.to - earlier.from).ms() /
                                  (end.back().time - end.front().time).ms();
-    return std::ranges::min(end, {}, &Sample::backlog).backlog < earlier.records &&
-           end.back().dropped == start->dropped &&
-           is_within_chance(earlier.arrived - arrived, earlier.arrived);
+    if (floor <= records && is_within_chance(earlier.arrived - arrived, earlier.arrived))
+        return true;
+    return std::nullopt;
 }
 
 }  // namespace odradek::kafka

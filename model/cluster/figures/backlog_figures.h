@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "model/base/observations/any.h"
+#include "model/check/partition_map.h"
 #include "model/cluster/deed.h"
 #include "model/cluster/situation.h"
 #include "sim/time.h"
@@ -45,9 +46,11 @@ public:
     // The last such period of each client.
     std::vector<GrowingBacklog> results(Situation const& cluster,
                                         std::vector<Deed> const& steps) const;
-    // Whether this run, which continues the one that had `earlier`, ends with less of that backlog,
-    // although records kept arriving and none was dropped.
-    bool has_caught_up(GrowingBacklog const& earlier) const;
+    // For a run that continues the one that had `earlier`. True if that backlog has been at most
+    // `records` since that time, although records kept arriving. False if records were dropped, or
+    // it has grown beyond chance. Otherwise nothing.
+    std::optional<bool> has_caught_up(GrowingBacklog const& earlier, sim::Instant since,
+                                      std::int64_t records) const;
 
 private:
     struct Sample {
@@ -66,7 +69,7 @@ private:
         bool is_share_group{false};
         bool reads_committed{false};
         std::vector<NodeId> clients{};
-        std::map<TopicPartition, Offset> processed_to{};
+        check::PartitionMap<Offset> processed_to{};
         std::int64_t processed{0};
         std::int64_t skipped{0};
         std::vector<Sample> samples{};

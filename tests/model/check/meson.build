@@ -14,6 +14,7 @@ test_sources += files(
   'metadata_test.cpp',
   'migration_laws_test.cpp',
   'offset_ranges_test.cpp',
+  'partition_map_test.cpp',
   'polls_test.cpp',
   'quorum_test.cpp',
   'quota_laws_test.cpp',
