@@ -223,7 +223,7 @@ class Processing(unittest.TestCase):
         row: Json = headroom(case, "--accept", "headroom:poll-time",
                              code=int(percent > 100))["processing"]
         self.assertAlmostEqual(row["now"], percent, delta=max(percent * 0.05, 1), msg=row)
-        self.assertEqual(row["result"], "failed" if percent > 100 else "ok")
+        self.assertIn(row["result"], ["failed"] if percent > 100 else ["ok", "risk"])
         return row
 
     def test_the_load_is_the_rate_times_the_processing_time(self) -> None:
@@ -255,6 +255,29 @@ class Processing(unittest.TestCase):
         case["workloads"]["p"]["key"] = {"gen": "uniform", "cardinality": 1}
         self.assertRegex(self.assert_load(case, 60)["text"],
                          r"mean is 20 %, and t-\d alone needs 60 %")
+
+    def test_a_group_is_at_risk_if_a_run_falls_behind_without_one_member(self) -> None:
+        draw = random.Random(2)
+        for kind, members in (("consumer-group", 2), ("share-group", 3), ("transform", 3)):
+            for percent in (draw.randrange(60, 85), draw.randrange(115, 135)):  # Without one.
+                with self.subTest(kind=kind, percent=percent):
+                    case = group(f"{percent * (members - 1) * 100}us", 100, kind, count=members)
+                    self.assertEqual(headroom(case, code=0)["processing"]["result"],
+                                     "risk" if percent > 100 else "ok")
+                    case["workloads"]["g"]["count"] -= 1
+                    run = call_json("run", case)[1]["variants"][0]["runs"][0]
+                    self.assertEqual(any(one["kind"] == "backlog" for one in run["findings"]),
+                                     percent > 100)
+
+    def test_a_risk_fails_only_a_strict_assessment(self) -> None:
+        case = group("4ms", count=3)
+        case["workloads"]["p"]["key"] = {"gen": "uniform", "cardinality": 1}
+        self.assertEqual(headroom(case, "--strict", code=0)["processing"]["result"], "ok")
+        case["workloads"]["g"]["processingPerRecord"] = "7ms"
+        for options, result in (([], "risk"), (["--strict"], "failed"),
+                                (["--strict", "--accept", "headroom:processing"], "accepted")):
+            rows = headroom(case, *options, code=int(result == "failed"))
+            self.assertEqual(rows["processing"]["result"], result)
 
     def test_a_time_per_poll_counts_for_full_polls(self) -> None:
         for records, percent in ((250, 40), (50, 200)):
@@ -334,10 +357,10 @@ class Expiry(unittest.TestCase):
             with self.subTest(fields=fields):
                 case = group(None, config={"auto.offset.reset": "earliest"}, **fields)
                 case["cluster"]["config"] = {"offsets.retention.minutes": 10}
-                self.assertEqual(headroom(case, code=0)["expiry"]["result"], "ok")
+                self.assertEqual(headroom(case, code=0)["expiry"]["result"], "risk")
                 case["workloads"]["p"]["records"] = 1000
                 self.assertEqual(headroom(case, code=int(expires))["expiry"]["result"],
-                                 "failed" if expires else "ok")
+                                 "failed" if expires else "risk")
                 case["run"]["duration"] = "32m"
                 case["timeline"] = [{"at": "30m", "do": "bounce", "target": "client:g"}]
                 call("run", case, code=int(expires))

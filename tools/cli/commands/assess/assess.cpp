@@ -309,8 +309,8 @@ void assess_options(Options& options, AssessArguments& a)
                   "--from, --bootstrap-server or the other options of `odradek new`.");
     options.flag(
         "--strict", a.is_strict,
-        "Also fail for rare races, for tuning that multiplies harm, and for harm that the usual "
-        "safe settings do not prevent.");
+        "Also fail for rare races, for tuning that multiplies harm, for risks in the headroom, and "
+        "for harm that the usual safe settings do not prevent.");
     options.value("--accept", a.accepted, "NAME[:SUBJECT]",
                   "Accept a cause or a kind of harm, for one topic, workload or group or for all, "
                   "as in failed-sends:checkout. May be repeated.");

@@ -87,12 +87,12 @@ OffsetRule offset_rule(kafka::Workload const& workload, kafka::Scenario const& f
 struct ExpiryLimit {
     std::int64_t seconds{unlimited_seconds};
     std::string text{"nothing expires"};
-    bool fails{false};
+    HeadroomResult result{HeadroomResult::ok};
 
-    // Keeps the first failure, or else the shortest time.
+    // Keeps the worst result, and among those the shortest time.
     void add(ExpiryLimit other)
     {
-        if (!fails && (other.fails || other.seconds < seconds))
+        if (other.result > result || (other.result == result && other.seconds < seconds))
             *this = std::move(other);
     }
 };
@@ -144,7 +144,7 @@ private:
                              is_overloaded ? "falls behind"
                                            : "can stop for at least " + span_text(pause),
                              key, replica.topic, fails ? ", so it can lose unread records" : ""),
-                 fails});
+                 fails ? HeadroomResult::failed : HeadroomResult::ok});
         }
         for (kafka::Workload const* const workload : group.workloads) {
             if (!rules_.contains(workload))
@@ -159,11 +159,10 @@ private:
             limit_.add(
                 {offset_seconds_,
                  fmt::format("{} loses its offsets after {} without {}, but {} keeps the "
-                             "records{}",
+                             "records; raise offsets.retention.minutes",
                              group.title, span_text(offset_seconds_),
-                             rule.ages_while_quiet ? "new records" : "running", replica.topic,
-                             fails ? "; raise offsets.retention.minutes" : ""),
-                 fails});
+                             rule.ages_while_quiet ? "new records" : "running", replica.topic),
+                 fails ? HeadroomResult::failed : HeadroomResult::risk});
         }
     }
 
@@ -174,7 +173,7 @@ private:
                     fmt::format("the transactional ID of {} expires after {} without a send{}",
                                 name, span_text(id_seconds_),
                                 fails ? "; raise transactional.id.expiration.ms" : ""),
-                    fails});
+                    fails ? HeadroomResult::failed : HeadroomResult::ok});
     }
 
     Demand& demand_;
@@ -196,12 +195,28 @@ std::string group_limit_text(GroupLoad const& group)
                               : " cannot keep up; it needs more members or faster processing");
 }
 
+bool is_skewed(GroupLoad const& group)
+{
+    return group.hot_load != 0 && group.busiest * 2 > group.mean * 3;
+}
+
+// Empty unless the group would fall behind after an ordinary event. No member can take a part of
+// one partition, so a hot one needs the margin that the CPU has.
+std::string group_risk_text(GroupLoad const& group)
+{
+    if (group.without_member >= GroupLoad::full)
+        return fmt::format("{} cannot keep up with one member less", group.title);
+    if (is_skewed(group) && group.hot_load * 2 > GroupLoad::full)
+        return fmt::format("no number of members lets {} handle twice the traffic of {}",
+                           group.title, group.hot_partition);
+    return "";
+}
+
 std::string group_spread_text(GroupLoad const& group)
 {
     auto const percent = [](std::int64_t load) { return percent_of(load, GroupLoad::full); };
     std::string text;
-    if (group.hot_load != 0 && group.busiest * 2 > group.mean * 3 &&
-        percent(group.mean) < load_percent(group))
+    if (is_skewed(group) && percent(group.mean) < load_percent(group))
         text = fmt::format("; the load is skewed: the mean is {} %, and {} alone needs {} %",
                            percent(group.mean), group.hot_partition, percent(group.hot_load));
     if (group.without_member && percent(*group.without_member) > load_percent(group))
@@ -241,6 +256,12 @@ std::optional<HeadroomRow> processing_row(Demand& demand)
         row.result = HeadroomResult::unknown;
         row.text = behind->title + " falls behind, but its processing time does not explain that";
     }
+    for (GroupLoad const& group : groups)
+        if (std::string const risk = group_risk_text(group);
+            row.result == HeadroomResult::ok && !risk.empty()) {
+            row.result = HeadroomResult::risk;
+            row.text = risk + "; " + row.text;
+        }
     return row;
 }
 
@@ -259,10 +280,9 @@ std::optional<HeadroomRow> expiry_row(Demand& demand)
     std::vector<GroupLoad> const groups = group_loads(demand.runs.scenario(), demand.now().traffic);
     ExpiryLimit limit = ExpiryCheck(demand).tightest(groups);
     for (GroupLoad const& group : groups)
-        if (!limit.fails && (group.partitions.empty() || group.is_behind))
+        if (limit.result != HeadroomResult::failed && (group.partitions.empty() || group.is_behind))
             return unknown_row(state_expiry, group.title + " does not read all its records");
-    return HeadroomRow{state_expiry, limit.fails ? HeadroomResult::failed : HeadroomResult::ok,
-                       std::move(limit.text)};
+    return HeadroomRow{state_expiry, limit.result, std::move(limit.text)};
 }
 
 }  // namespace odradek::cli::assess

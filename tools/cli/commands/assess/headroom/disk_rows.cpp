@@ -105,6 +105,11 @@ HeadroomRow return_row(Demand& demand, Resource resource, std::vector<DiskUsage>
                                      span_text((rebuild->slowest_write.ms() + 999) / 1000));
     if (rebuild->failed_sends != 0 || rebuild->slowest_write > demand.runs.timeout()) {
         row.result = HeadroomResult::failed;
+        if (rebuild->failed_sends == 0)
+            row.text +=
+                ", over the longest timeout of " + span_text(demand.runs.timeout().ms() / 1000);
+        if (!rebuild->slowest_wait.empty())
+            row.text += "; " + rebuild->slowest_wait;
     } else if (!demand.states_machines("network") || !has_disk_rate(demand.file) ||
                !demand.missing_traffic.empty()) {
         row.result = HeadroomResult::unknown;

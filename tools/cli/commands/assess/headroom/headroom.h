@@ -34,7 +34,8 @@ inline constexpr std::array all_resources{
     poll_time,  state_expiry, replica_rebuild, broker_restart, log_recovery};
 
 struct HeadroomRow {
-    enum class Result : std::uint8_t { ok, failed, accepted, unknown };
+    // `risk`: the limit holds now, but an ordinary event would exceed it.
+    enum class Result : std::uint8_t { ok, risk, failed, accepted, unknown };
 
     Resource resource;
     Result result{Result::unknown};

@@ -16,6 +16,7 @@
 #include "sim/random/distribution.h"
 #include "sim/random/words.h"
 #include "sim/wide.h"
+#include "tools/cli/runner/results/delays/delay_text.h"
 
 namespace odradek::cli::assess {
 
@@ -138,6 +139,22 @@ void update_rebuild(Rebuild& progress, std::map<kafka::TopicPartition, std::int6
             progress.is_complete = false;
     });
     progress.is_complete = progress.is_complete && progress.copied_bytes != 0;
+}
+
+// "shop waited mostly because ..."
+std::string slowest_write_wait(kafka::DelayAccount const& delays)
+{
+    sim::Duration longest = kafka::notable_delay;
+    std::string text;
+    for (kafka::WorkloadDelays const& workload : delays.workloads)
+        for (auto const* const delay : {&workload.after_start, &workload.unfinished})
+            if (workload.role == kafka::WorkloadDelays::Role::producer && *delay &&
+                (*delay)->total() > longest) {
+                longest = (*delay)->total();
+                text = fmt::format("{} waited mostly because {}", workload.name,
+                                   reason_text(largest_part(**delay).reason));
+            }
+    return text;
 }
 
 }  // namespace
@@ -328,6 +345,7 @@ std::optional<Rebuild> UsageRuns::rebuild(std::int32_t broker, kafka::Verb fault
     Rebuild result;
     auto const drive = [&](kafka::Cluster& cluster, auto const& advance_to) {
         kafka::NodeId const node = cluster.broker_node(kafka::BrokerId{broker}).value();
+        cluster.track_delays();
         advance_to(setup_.start - 1_s);
         std::uint32_t const incarnation = cluster.incarnation(node);
         std::map<kafka::TopicPartition, std::int64_t> sizes;
@@ -345,7 +363,9 @@ std::optional<Rebuild> UsageRuns::rebuild(std::int32_t broker, kafka::Verb fault
         }
         result.copy_rate = (result.copied_bytes - copied_at_half) * 2000 / longest_rebuild.ms();
         advance_to(cluster.now() - sim::Instant{} + setup_.timeout);  // For the pending writes.
-        for (kafka::ClientResult const& client : cluster.stop("the rebuild was measured").clients) {
+        kafka::RunResult const run = cluster.stop("the rebuild was measured");
+        result.slowest_wait = slowest_write_wait(*run.delays);
+        for (kafka::ClientResult const& client : run.clients) {
             result.slowest_write =
                 std::max(result.slowest_write, sim::Duration{client.latency_max_us * 1000});
             result.failed_sends += client.records_failed + client.records_unknown;

@@ -67,6 +67,7 @@ struct Rebuild {
     sim::Duration time{};  // Since the fault's end.
     bool is_complete{false};
     sim::Duration slowest_write{};
+    std::string slowest_wait{};  // Its workload and main reason; empty if it was not notable.
     std::uint64_t failed_sends{0};
 };
 

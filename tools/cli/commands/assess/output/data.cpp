@@ -68,7 +68,7 @@ Json change_json(Output const& output, SafeSetting const& change)
 
 Json headroom_json(Output const& /*output*/, HeadroomRow const& row)
 {
-    constexpr std::array results{"ok", "failed", "accepted", "unknown"};
+    constexpr std::array results{"ok", "risk", "failed", "accepted", "unknown"};
     auto const percent = [](std::optional<std::int64_t> value) {
         return value ? Json(*value) : Json();
     };

@@ -8,13 +8,13 @@ namespace odradek::cli::assess {
 
 std::string headroom_mark(HeadroomRow const& row)
 {
-    constexpr std::array marks{"ok", "FAIL", "risk", ""};
+    constexpr std::array marks{"ok", "risk", "FAIL", "risk", ""};
     return marks.at(static_cast<std::size_t>(row.result));
 }
 
 std::vector<std::string> headroom_cells(HeadroomRow const& row)
 {
-    constexpr std::array prefixes{"", "", "accepted: ", "unknown: "};
+    constexpr std::array prefixes{"", "", "", "accepted: ", "unknown: "};
     auto const cell = [](std::optional<std::int64_t> percent) {
         return percent ? fmt::format("{} %", *percent) : "-";
     };

@@ -194,12 +194,15 @@ std::string verdict_sentence(Assessment const& result)
     if (marks["risk"] != 0)
         parts.push_back(fmt::format("{} with harm ({})", marks["risk"], fmt::join(risks, ", ")));
     std::string text = fmt::to_string(fmt::join(parts, ", "));
-    std::vector<std::string_view> exhausted;
-    for (HeadroomRow const& row : result.headroom)
-        if (row.result == HeadroomRow::Result::failed)
-            exhausted.push_back(row.resource.title);
-    if (!exhausted.empty())
-        text += fmt::format("; no headroom: {}", fmt::join(exhausted, ", "));
+    for (auto const& [state, title] : {std::pair{HeadroomRow::Result::failed, "no headroom"},
+                                       {HeadroomRow::Result::risk, "at risk"}}) {
+        std::vector<std::string_view> resources;
+        for (HeadroomRow const& row : result.headroom)
+            if (row.result == state)
+                resources.push_back(row.resource.title);
+        if (!resources.empty())
+            text += fmt::format("; {}: {}", title, fmt::join(resources, ", "));
+    }
     if (std::vector<std::string> const untested = untested_parts(result); !untested.empty())
         text += fmt::format("; not tested: {}", fmt::join(untested, ", "));
     return text + (result.is_stopped ? "; stopped early" : "");

@@ -33,11 +33,16 @@ void add_headroom(Assessment& result, Workers& workers)
         file.assumptions.reasons.emplace("/workloads", "a placeholder");
     result.headroom = measure_headroom(file, options.first_seed, workers);
     std::string const all{headroom_name};
-    for (HeadroomRow& row : result.headroom)
-        if (row.result == HeadroomRow::Result::failed &&
-            (options.accepted.contains(all) ||
-             options.accepted.contains(all + ":" + std::string{row.resource.name})))
-            row.result = HeadroomRow::Result::accepted;
+    for (HeadroomRow& row : result.headroom) {
+        using enum HeadroomRow::Result;
+        if (row.result != risk && row.result != failed)
+            continue;
+        if (options.accepted.contains(all) ||
+            options.accepted.contains(all + ":" + std::string{row.resource.name}))
+            row.result = accepted;
+        else if (options.is_strict)
+            row.result = failed;
+    }
 }
 
 void assess_file(Assessment& result, Workers& workers)
