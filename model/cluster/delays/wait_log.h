@@ -27,7 +27,7 @@ struct Sample {
     // The longer a queue has stood still, the less often it is inspected.
     sim::Instant next_inspection(sim::Instant entered) const
     {
-        return from + std::min((from - entered) / 64, sample_interval * 10);
+        return from + std::min((from - entered) / 16, sample_interval * 10);
     }
 };
 

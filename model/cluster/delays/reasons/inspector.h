@@ -217,6 +217,7 @@ private:
         auto const known = cache.find(key);
         return (known != cache.end() ? known : cache.emplace(key, find()).first)->second;
     }
+    mutable std::optional<std::pair<TopicPartition, std::optional<NodeId>>> last_leader_;
     mutable std::optional<bool> is_copying_replicas_;
     mutable std::optional<Limit> broker_session_;
     mutable std::optional<Obstacle> controller_;

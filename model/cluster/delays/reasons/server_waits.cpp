@@ -45,8 +45,12 @@ bool Inspector::exists(TopicPartition id) const { return image_.partition(id) !=
 
 std::optional<NodeId> Inspector::leader_of(TopicPartition id) const
 {
-    PartitionRegistration const* const state = image_.partition(id);
-    return state != nullptr ? cluster_.roster.broker_node(state->leader) : std::nullopt;
+    if (!last_leader_ || last_leader_->first != id) {
+        PartitionRegistration const* const state = image_.partition(id);
+        last_leader_.emplace(id, state != nullptr ? cluster_.roster.broker_node(state->leader)
+                                                  : std::nullopt);
+    }
+    return last_leader_->second;
 }
 
 Log const* Inspector::leader_log(TopicPartition id) const
