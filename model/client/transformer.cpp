@@ -72,14 +72,14 @@ void Transformer::on_timer(Env const& env, Timer which, Out& out)
     go_on(env, out);
 }
 
-// What is open stays open until its timeout, or until the next one with its transactional.id.
+// The application finishes its current poll, which includes the flush or the transaction's end.
+// The consumer then closes instead of polling again, and ends the process.
 void Transformer::on_shutdown(Env const& env, Out& out)
 {
-    producer_.close(out);
-    restarts_ = false;
-    if (std::exchange(step_, Step::closing) == Step::initializing)
+    if (step_ == Step::initializing)
         return out.exit();  // The consumer has not started.
     consumer_.on_shutdown(env, out);
+    go_on(env, out);
 }
 
 // -- The application's loop ---------------------------------------------------------------------

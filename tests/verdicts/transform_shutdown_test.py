@@ -1,4 +1,4 @@
-"""A transform that is asked to stop exits, whatever it was doing, and causes no write outage."""
+"""A transform that is asked to stop finishes its poll and exits, without a loss or an outage."""
 
 import random
 import sys
@@ -34,16 +34,14 @@ def case(number: int) -> dict:
 
 
 class TransformShutdown(unittest.TestCase):
-    def test_a_stopped_transform_returns_and_blocks_no_partition(self) -> None:
+    def test_a_stopped_transform_returns_and_does_no_harm(self) -> None:
         for number in range(24):
             with self.subTest(number):
-                given = case(number)
-                run = first_run(given)
+                run = first_run(case(number))
                 self.assertFalse({one["kind"] for one in run["findings"]}
-                                 & {"blocked-writes", "unread", "inconclusive"})
-                may_lose = given["workloads"]["t"]["pattern"] == "at-most-once"
-                self.assertLessEqual({one["name"] for one in run["violations"]},
-                                     {"lost-processing"} if may_lose else set())
+                                 & {"blocked-writes", "unread", "inconclusive", "lost", "repeated",
+                                    "duplicates"})
+                self.assertEqual([one["name"] for one in run["violations"]], [])
 
 
 if __name__ == "__main__":

@@ -237,7 +237,6 @@ void Reader::on_shutdown(Env const& env, Out& out)
     exits_ = true;
     if (stopped())
         return;
-    drop_work();
     if (!group_)
         return stop(env, words::StopReason::asked, out);
     run(env, out);

@@ -195,12 +195,6 @@ void Reader::go_on(ConsumerCoordinator::Call const& at)
             stage_ = Stage::polling;
         }
     }
-    // The application has closed its producer, so it will never call done() for these records.
-    if (served_ && exits_) {
-        stop_processing();
-        drop_work();
-        busy_until_ = std::min(busy_until_, env.now);
-    }
     while (stage_ == Stage::processing && env.now >= busy_until_) {
         if (throws(at))
             break;

@@ -187,13 +187,6 @@ final class TransformApp extends Application {
         return true;
     }
 
-    // An open transaction stays open until it times out or its transactional.id is reused.
-    @Override
-    void stop() {
-        super.stop();
-        interrupt();
-    }
-
     @Override
     void kill() {
         super.kill();
