@@ -402,8 +402,9 @@ void ClientHistory::Hearing::read_all(ReplicaEnd const& leader, Moment now, Send
             batch->end_offset() > leader.high_watermark)
             continue;
         Send const* const send = partition.account.sends.find(BatchIdentity(*batch));
+        // Not `place` if there is a choice, because a consumer's timing decides that one.
         if (send != nullptr && send->outcome == Outcome::acknowledged &&
-            send->place == batch->base_offset)
+            (send->offset != no_offset ? send->offset : send->place) == batch->base_offset)
             order.see(leader, place, *batch, send->sent, verdicts);
     }
     let_go(partition, 0);

@@ -1,6 +1,6 @@
 // Checks nonmonotonic-send (jepsen.tests.kafka): a client's batches appear in a partition in send
-// order. Only the final log is checked, so batches that an election discarded are ignored. So are
-// duplicates, which have their own invariant.
+// order. Only the final log is checked, so batches that an election discarded are ignored. Of a
+// duplicated batch, only the acknowledged copy counts.
 #pragma once
 
 #include <cstddef>
@@ -14,7 +14,7 @@ namespace odradek::kafka::check {
 
 class SendOrder {
 public:
-    // Adds the first copy of an acknowledged batch, which is at index `index` in the leader's log.
+    // Adds the acknowledged copy of a batch, which is at index `index` in the leader's log.
     // Pass one log at a time, in offset order. The logs must outlive this object.
     void see(ReplicaEnd const& leader, std::size_t index, RecordBatch const& batch, Moment sent,
              Verdicts& verdicts);
