@@ -4,6 +4,8 @@ tests/applications/librdkafka compares these rules with the real library.
 """
 
 import json
+import random
+import re
 import sys
 import unittest
 from pathlib import Path
@@ -92,10 +94,44 @@ class Producer(unittest.TestCase):
             result = first_run(scenario({"rate": "200/s", field: {"retries": 0}}, None, restart))
             self.assertEqual(failures(result) > 0, field == "config")
 
+    def test_the_younger_records_of_an_expired_request_are_written_again(self) -> None:
+        for seed in range(4):
+            draw = random.Random(seed)
+            config = {"enable.idempotence": True, "max.in.flight": 1,
+                      "message.timeout.ms": draw.choice([2000, 3000])}
+            shop = own(config) | {"rate": f"{draw.choice([5, 20])}/s"}
+            stall = step("pause", "broker:2", "20s", at=f"{draw.randint(10_000, 20_000)}ms")
+            result = first_run(scenario(shop, None, stall))
+            self.assertEqual(causes(result, "duplicates"), {"expired-batch-bumps-epoch"}, seed)
+
+    def test_a_consumer_does_not_decide_whether_a_retry_is_out_of_order(self) -> None:
+        found = set()
+        for seed in range(6):
+            stall = step("pause", "broker:2", "25s", f"{random.Random(seed).randint(10, 20)}050ms")
+            without, with_group = (
+                bool(causes(first_run(scenario(own({"request.timeout.ms": 5000}), billing, stall),
+                                      "--seed", str(seed)), "reordered"))
+                for billing in (None, own(EARLIEST)))
+            self.assertEqual(without, with_group, seed)
+            found.add(without)
+        self.assertIn(True, found)
+
     def test_fast_forwarding_changes_nothing(self) -> None:
         case = scenario(own({"enable.idempotence": True}), own(EARLIEST),
                         step("crash", "broker:1", "20s"))
         call("run", case, "--check-reckoning", code=0)
+
+
+class Partitioners(unittest.TestCase):
+    def test_two_producers_with_different_hashes_are_named(self) -> None:
+        for shop, name in ((own({}), "consistent"), (own({"partitioner": "fnv1a_random"}), "fnv1a"),
+                           (own({"partitioner": "murmur2_random"}), None),
+                           (own({"partitioner": "random"}), None), (own({}) | {"key": {"gen": "none"}}, None)):
+            case = scenario(shop)
+            case["workloads"]["java"] = scenario({})["workloads"]["shop"]
+            text = " ".join(call("run", case, "--symptom", "reordered").stdout.split())
+            self.assertEqual(re.findall(r"shop uses the (\w+) partitioner", text),
+                             [name] if name else [])
 
 
 class Consumer(unittest.TestCase):
@@ -112,6 +148,24 @@ class Consumer(unittest.TestCase):
                      killed("librdkafkaConfig", {"enable.auto.offset.store": False})):
             account = named(safe, "accounts", "billing")
             self.assertEqual(account["done"] + account["repeated"], 100)
+
+    def test_a_backlog_is_processed_in_the_order_of_arrival(self) -> None:
+        for partitions, poll in (2, 1), (3, 100), (6, 10):
+            billing = own(EARLIEST | {"max.poll.records": poll}) | {"processingPerRecord": "125ms"}
+            case = scenario({"key": {"gen": "sequence", "cardinality": 300}} | own({}), billing)
+            case["topics"]["orders"] = {"partitions": partitions, "replicationFactor": 3}
+            longest = named(first_run(case), "delays", "billing")["longest"]["ns"] / 1e9
+            # Each of the 300 records adds 25 ms to the wait of the last one.
+            self.assertAlmostEqual(longest, 7.5, delta=0.5, msg=partitions)
+
+    def test_a_failed_automatic_commit_is_retried_at_the_next_coordinator(self) -> None:
+        for seed in range(4):
+            draw = random.Random(seed)
+            billing = own(EARLIEST | {"session.timeout.ms": draw.choice([20_000, 30_000])})
+            frozen = step("pause", "coordinator:billing", "60s",
+                          at=f"{draw.randint(32_000, 34_000)}ms")
+            result = first_run(scenario(own({}), billing, frozen))
+            self.assertEqual(named(result, "accounts", "billing")["repeated"], 0, seed)
 
     def test_aborted_records_are_hidden_by_default(self) -> None:
         shop = own({"transactional.id": "t"}) | {"transactions": {"records": 10, "abort": 0.3}}

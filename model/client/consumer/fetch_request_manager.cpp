@@ -63,6 +63,9 @@ void FetchRequestManager::find_buffered(ReaderTurn const& context)
     context.requests.for_each<asked::Fetch>(
         [&](asked::Fetch const& fetch) { set_busy(fetch.node); });
     round_.buffered.clear();
+    round_.prefetch_offsets.clear();
+    if (context.config.is_librdkafka)
+        return find_prefetch_offsets(context);
     for (Fetched const& fetched : buffer_) {
         AssignedPartition const* const assigned = context.positions.find(fetched.partition);
         if (assigned == nullptr)
@@ -71,6 +74,33 @@ void FetchRequestManager::find_buffered(ReaderTurn const& context)
         if (awaits_buffered_ && assigned->fetchable())
             if (NodeId const* const node = ReadReplicas::select(context, *assigned))
                 set_busy(*node);
+    }
+    std::sort(round_.buffered.begin(), round_.buffered.end());
+}
+
+// librdkafka fetches behind its buffered data until its queue is full, so the application gets a
+// backlog in the order of arrival (rd_kafka_toppar_fetch_decide).
+void FetchRequestManager::find_prefetch_offsets(ReaderTurn const& context)
+{
+    // Unlike librdkafka, which counts records and bytes. With the default sizes, so many full
+    // responses reach queued.max.messages.kbytes.
+    constexpr std::size_t max_responses = 64;
+    std::erase_if(buffer_, [&](Fetched const& fetched) {
+        AssignedPartition const* const assigned = context.positions.find(fetched.partition);
+        return assigned == nullptr || assigned->state != AssignedPartition::State::fetching ||
+               (fetched.batches.empty() && !fetched.has_instruction());
+    });
+    if (buffer_.empty())
+        return;
+    for (AssignedPartition const& assigned : context.positions.all())
+        round_.prefetch_offsets.push_back(assigned.position.offset);
+    for (Fetched const& fetched : buffer_) {
+        Positions::Place const place =
+            context.positions.place_of(*context.positions.find(fetched.partition));
+        if (buffer_.size() >= max_responses || fetched.has_instruction())
+            round_.buffered.push_back(place);
+        else if (Offset& end = round_.prefetch_offsets[place]; fetched.next == end)
+            end = fetched.batches[fetched.batches.size() - 1]->end_offset();
     }
     std::sort(round_.buffered.begin(), round_.buffered.end());
 }
@@ -129,7 +159,8 @@ void FetchRequestManager::send_fetch(ReaderTurn const& context, ReadReplicas::Re
             return std::binary_search(replica.places.begin(), replica.places.end(), place);
         });
     // If the session already has the right partitions, visit only those whose offset has advanced.
-    bool const only_moved = wants_all && replica.session_is_complete && !session.full();
+    bool const from_positions = wants_all && round_.prefetch_offsets.empty();
+    bool const only_moved = from_positions && replica.session_is_complete && !session.full();
     session.begin(message);
     std::vector<TopicPartition>& wanted = round_.wanted;
     wanted.clear();
@@ -140,7 +171,8 @@ void FetchRequestManager::send_fetch(ReaderTurn const& context, ReadReplicas::Re
         FetchPartition requested;
         requested.partition = assigned.id;
         requested.current_leader_epoch = assigned.position.leader.epoch;
-        requested.fetch_offset = assigned.position.offset;
+        requested.fetch_offset = round_.prefetch_offsets.empty() ? assigned.position.offset
+                                                                 : round_.prefetch_offsets[place];
         requested.max_bytes = context.config.max_partition_fetch_bytes;
         session.ask(message, requested);
         wanted.push_back(assigned.id);
@@ -151,7 +183,7 @@ void FetchRequestManager::send_fetch(ReaderTurn const& context, ReadReplicas::Re
         std::sort(wanted.begin(), wanted.end());
         session.forget_others(message, wanted);
     }
-    replica.session_is_complete = wants_all;
+    replica.session_is_complete = from_positions;
     replica.moved.clear();
     ++context.statistics.fetches;
     // Rotate for fairness: a response may fill up before its last partition.

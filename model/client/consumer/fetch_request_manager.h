@@ -76,12 +76,18 @@ private:
         std::vector<ProducerId> aborting{};  // Their records are skipped until the abort marker.
         Error error{Error::none};
         BrokerId preferred{no_broker};
+
+        // Whether it changes the source or the offset of the next fetch.
+        bool has_instruction() const { return error != Error::none || preferred != no_broker; }
     };
     // Scratch space for send_fetches(), reused to avoid allocation.
     struct Round {
         std::uint64_t number{0};
-        std::vector<std::uint64_t> busy_in;      // By node: the last round in which it was busy.
-        std::vector<Positions::Place> buffered;  // Partitions with buffered data, sorted.
+        std::vector<std::uint64_t> busy_in;  // By node: the last round in which it was busy.
+        // The partitions that are not fetched because of their buffered data, sorted.
+        std::vector<Positions::Place> buffered;
+        // By place: the end of the buffered data. Empty unless librdkafka has such data.
+        std::vector<Offset> prefetch_offsets;
         // The idle replicas to fetch from, as pairs of a sort key and an index into
         // replicas_.all(). The key is the distance from `fetch_from_` to the replica's first
         // unbuffered partition.
@@ -90,6 +96,7 @@ private:
     };
     // -- fetch_request_manager.cpp
     void find_buffered(ReaderTurn const& context);
+    void find_prefetch_offsets(ReaderTurn const& context);
     bool is_buffered(Positions::Place place) const;
     void find_targets(ReaderTurn const& context, Positions::Place first);
     void send_fetch(ReaderTurn const& context, ReadReplicas::Replica& replica,

@@ -222,7 +222,7 @@ void Reader::update_metadata(Env const& env, Out& out)
         for (AssignedPartition const& partition : positions_.all())
             if (NodeId const* const leader = metadata_.view().leader_node(partition.id))
                 if (partition.fetchable() && partition.preferred == no_broker &&
-                    stage_ == Stage::polling)
+                    stage_ != Stage::closing)
                     refresh_if_down(metadata_, network_, *leader);
     if (metadata_.update_due(env.now))
         fetcher_.unpark_changed(turn(env, out), false);
@@ -428,6 +428,8 @@ void Reader::arm_wake(Env const& env, Out& out)
         next = std::min(next, work_.next_done());
     if (busy_until_ > env.now) {
         next = std::min(next, busy_until_);
+        if (config_.is_librdkafka)
+            next = std::min(next, positions_.next_retry(env.now));
     } else {
         next = std::min(next, positions_.next_retry(env.now));
         if (group_)

@@ -114,7 +114,9 @@ void Reader::poll_group(Env const& env, Out& out)
     // close() and commitSync() run after poll() has returned, so its timeout no longer applies.
     if (stage_ != Stage::polling && call_.waits)
         call_ = {};
-    if (stage_ == Stage::polling && !call_.waits) {
+    // librdkafka's own threads also fetch while the application is busy.
+    if (config_.is_librdkafka ? stage_ != Stage::closing
+                              : stage_ == Stage::polling && !call_.waits) {
         if (!positions_.all_known()) {
             positions_.send_epochs(turn);
             positions_.send_list_offsets(turn);

@@ -34,7 +34,8 @@ void AbstractCoordinator::on_poll(GroupTurn const& context)
         request_rejoin(context, Reason::metadata_changed);
     if (rejoin_needed_ && !is_joining() && context.env.now >= not_before_ &&
         context.coordinator.known()) {
-        if (!has_fresh_metadata(context) || (!prepared_ && !prepare_join(context)))
+        if (!has_fresh_metadata(context) || (!prepared_ && !prepare_join(context)) ||
+            context.commits.awaits_background_commit(context))
             return;
         prepared_ = true;
         send_join(context);

@@ -66,6 +66,7 @@ void CommitRequestManager::begin_interval(GroupTurn const& context)
 // it. A commit that is due waits for the coordinator.
 void CommitRequestManager::commit_in_background(GroupTurn const& context, NextOf& next)
 {
+    send_retry(context, next);
     Duration const interval = context.config.auto_commit_interval;
     if (!context.config.enable_auto_commit || interval == Duration::forever() ||
         context.member.closing())
@@ -87,6 +88,25 @@ void CommitRequestManager::commit_in_background(GroupTurn const& context, NextOf
             background_commit_at_ + interval * ((now - background_commit_at_).ns / interval.ns + 1);
     }
     next.consider(background_commit_at_);
+}
+
+// wait_commit_cnt in rd_kafka_assignment_serve()
+bool CommitRequestManager::awaits_background_commit(GroupTurn const& context) const
+{
+    return context.config.is_librdkafka &&
+           (retry_ || context.coordinator.has_auto_commit_in_flight());
+}
+
+// rd_kafka_buf_retry: the same request goes to the next coordinator. It has the old member ID and
+// generation, so it can succeed even after the member has given up its session.
+void CommitRequestManager::send_retry(GroupTurn const& context, NextOf& next)
+{
+    if (!retry_)
+        return;
+    context.coordinator.look_up(context);
+    next.consider(retry_at_);
+    if (context.env.now >= retry_at_ && context.coordinator.ready(context))
+        transmit(context, *std::exchange(retry_, std::nullopt));
 }
 
 // -- Commits by the application -----------------------------------------------------------------
@@ -208,10 +228,20 @@ bool CommitRequestManager::send(GroupTurn const& context, Commit commit)
         commit_failed(context, commit, error);
         return true;
     }
+    // Unlike librdkafka, which would retry an older commit behind this one.
+    retry_.reset();
+    commit.sent = context.member.identity();
+    commit.number = ++last_number_;
+    transmit(context, std::move(commit));
+    return true;
+}
+
+void CommitRequestManager::transmit(GroupTurn const& context, Commit commit)
+{
     OffsetCommitRequest message;
     message.group = context.plan.group;
-    message.generation = context.member.identity().generation;
-    message.member_id = context.member.identity().member;
+    message.generation = commit.sent.generation;
+    message.member_id = commit.sent.member;
     message.instance_id = context.config.group_instance_id;
     message.partitions = commit.offsets;
     if (!context.config.consumer_protocol)
@@ -223,10 +253,8 @@ bool CommitRequestManager::send(GroupTurn const& context, Commit commit)
             message.topic_names.by_partition.push_back(topic != nullptr ? topic->name : "");
         }
     if (proposed_fix(context.plan.switches[rule::commits_in_order]))
-        message.number.value = ++last_number_;
-    commit.sent = context.member.identity();
+        message.number.value = commit.number;
     context.coordinator.send(context, std::move(message), std::move(commit));
-    return true;
 }
 
 void CommitRequestManager::on_commit(GroupTurn const& context, Commit const& commit,
@@ -298,6 +326,15 @@ void CommitRequestManager::commit_failed(GroupTurn const& context, Commit const&
         }
         sync_.state = Sync::failed;
     }
+    constexpr int librdkafka_retries = 2;  // RD_KAFKA_REQUEST_DEFAULT_RETRIES
+    if (context.config.is_librdkafka && commit.automatic && !commit.before_join && should_retry &&
+        commit.number == last_number_ && commit.retries < librdkafka_retries) {
+        retry_ = commit;
+        retry_at_ = context.env.now +
+                    exponential_backoff(context.env, commit_site, context.config.retry_backoff,
+                                        context.config.retry_backoff_max, retry_->retries++);
+        return;
+    }
     ++context.statistics.commits_failed;
     context.out.observe(ClientError{context.plan.client, "commit", to_string(error)});
     if (commit.before_join) {
@@ -319,7 +356,7 @@ void CommitRequestManager::commit_failed(GroupTurn const& context, Commit const&
 bool CommitRequestManager::fetch(GroupTurn const& context,
                                  std::vector<TopicPartition> const& partitions)
 {
-    if (fetch_.in_flight || context.env.now < fetch_.at)
+    if (fetch_.in_flight || context.env.now < fetch_.at || awaits_background_commit(context))
         return false;
     if (!context.coordinator.known()) {
         context.coordinator.look_up(context);

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "model/client/membership/coordinator_requests.h"
@@ -23,6 +24,8 @@ public:
     void begin_interval(GroupTurn const& context);
     // librdkafka commits on a timer in its own thread, whatever the application is doing.
     void commit_in_background(GroupTurn const& context, NextOf& next);
+    // librdkafka neither rejoins nor fetches committed offsets until such a commit has ended.
+    bool awaits_background_commit(GroupTurn const& context) const;
 
     // -- Commits by the application
     // commitSync(). sync() reports its state until take_sync() is called.
@@ -67,6 +70,8 @@ public:
 private:
     using Commit = asked::OffsetCommit;
     bool send(GroupTurn const& context, Commit commit);
+    void transmit(GroupTurn const& context, Commit commit);
+    void send_retry(GroupTurn const& context, NextOf& next);
     void on_commit_error(GroupTurn const& context, Commit const& commit, Error error);
 
     struct Synchronous {
@@ -92,7 +97,9 @@ private:
     std::vector<OffsetCommitPartition> acknowledged_;  // librdkafka does not commit them again.
     std::vector<Commit>
         queued_commits_;           // Asynchronous commits that wait for the coordinator lookup.
-    std::int64_t last_number_{0};  // Numbers the commits, for the switch commits-in-order.
+    std::int64_t last_number_{0};  // Of the latest commit that was sent.
+    std::optional<Commit> retry_;  // A failed background commit of librdkafka.
+    Instant retry_at_;
     Synchronous sync_;
     BeforeJoin before_join_;
     Fetch fetch_;

@@ -63,6 +63,8 @@ struct OffsetCommit {
     bool synchronous{false};
     bool before_join{false};
     MemberIdentity sent{};
+    std::int64_t number{0};  // In the order of the first attempts; 0 until then.
+    int retries{0};
 };
 struct OffsetFetch {
     using Request = OffsetFetchRequest;

@@ -163,15 +163,14 @@ bool Accumulator::queue_has_room(Arrivals::Record const& record) const
 }
 
 // librdkafka expires each record separately, in a scan every second. Here, a batch expires as a
-// whole, so its records must be of nearly the same age.
+// whole, so it takes only records that expire in the same scan, unless it is still lingering.
 void Accumulator::close_librdkafka_batch(Queue const& queue, Instant at)
 {
     if (queue.batches.empty())
         return;
     ProducerBatch& last = pool_[queue.batches.back()];
-    Duration const span =
-        std::max(config_.linger, std::min(librdkafka_scan_interval, config_.delivery_timeout / 20));
-    if (last.records >= config_.librdkafka.batch_num_messages || at - last.created > span)
+    if (last.records >= config_.librdkafka.batch_num_messages ||
+        (at - last.created > config_.linger && expiry_of(at, config_) != expiry_of(last, config_)))
         last.closed = true;
 }
 

@@ -332,10 +332,8 @@ bool Sender::has_producer_id(Turn const& at)
                                    sequences_.producer_id(), sequences_.producer_epoch()});
     if (sequences_.has_producer_id())
         return true;
-    if (at.config.is_librdkafka && producer_id_retry_at_ == Instant{})  // Even the first time.
-        producer_id_retry_at_ = at.env.now + producer_id_backoff(at.config);
     if (producer_id_asked_ || at.env.now < producer_id_retry_at_ ||
-        metadata_.update_due(at.env.now))
+        metadata_.update_due(at.env.now) || (at.config.is_librdkafka && metadata_.updates() == 0))
         return false;
     std::optional<NodeId> const node = metadata_.least_loaded(at.env, network_);
     if (!node || !network_.make_ready(at.env, *node, at.out))
@@ -374,6 +372,11 @@ struct Sender::Answers {
     {
         if (!at.config.is_librdkafka)
             return sender.metadata_.on_response(at.env, answer, at.out);
+        // Each response triggers rd_kafka_idemp_pid_fsm(). The first is from a bootstrap
+        // connection, which it does not use, so that one only restarts the timer.
+        sender.producer_id_retry_at_ =
+            at.env.now +
+            (sender.metadata_.updates() == 0 ? producer_id_backoff(at.config) : Duration{});
         for (NodeId const node : update_brokers(sender.metadata_, at.env, answer, at.out))
             sender.drop_connection(at, node, Error::network_exception);
     }

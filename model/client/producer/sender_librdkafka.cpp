@@ -8,6 +8,32 @@
 
 namespace odradek::kafka {
 
+namespace {
+
+// A broker recognizes the retries of so many batches of a producer.
+constexpr std::size_t librdkafka_window = 5;
+
+struct PartitionInFlight {
+    std::size_t batches{0};
+    std::size_t records{0};
+};
+
+template <class Requests>
+PartitionInFlight in_flight_of(std::uint32_t queue, Requests const& requests, BatchPool const& pool)
+{
+    PartitionInFlight sum;
+    requests.template for_each<asked::Produce>([&](asked::Produce const& request) {
+        if (pool[request.batches.front()].queue != queue)
+            return;
+        sum.batches += request.batches.size();
+        for (BatchId const id : request.batches)
+            sum.records += static_cast<std::size_t>(pool[id].records);
+    });
+    return sum;
+}
+
+}  // namespace
+
 // A request has the records of one partition. The node's partitions take turns.
 void Sender::drain_one_partition(Turn const& at, NodeId node, std::vector<BatchId>& drained)
 {
@@ -22,19 +48,26 @@ void Sender::drain_one_partition(Turn const& at, NodeId node, std::vector<BatchI
         if (!librdkafka_may_drain(at, *next, node))
             continue;
         // Unlike librdkafka, which merges them into one batch: a request has several batches, which
-        // succeed or fail together. An idempotent producer must keep its batches for retries.
+        // succeed or fail together. If the first expires, the others are retried, like the younger
+        // records of librdkafka's batch.
+        BatchPool const& pool = accumulator_.pool();
         std::deque<BatchId> const& batches = accumulator_.queues()[*next].batches;
+        std::size_t room = SIZE_MAX;
+        if (transactions_ || pool[batches.front()].has_sequence())
+            room = 1;  // An idempotent retry is never merged with other records.
+        else if (idempotent_)
+            room = librdkafka_window - in_flight_of(*next, requests_, pool).batches;
         std::int64_t records = 0;
         std::int64_t bytes = 0;
         do {
-            ProducerBatch const& batch = accumulator_.pool()[batches.front()];
+            ProducerBatch const& batch = pool[batches.front()];
             records += batch.records;
             bytes += batch.size_bytes;
             if (!drained.empty() &&
                 (records > at.config.librdkafka.batch_num_messages || bytes > at.config.batch_size))
                 break;
             drained.push_back(take_first_batch(at, *next));
-        } while (!idempotent_ && !batches.empty());
+        } while (drained.size() < room && !batches.empty());
         from->second = *next + 1;
         return;
     }
@@ -49,14 +82,9 @@ bool Sender::librdkafka_may_drain(Turn const& at, std::uint32_t number, NodeId n
     if (!idempotent_)
         return true;
     // librdkafka compares this limit with the records in flight, not with the requests.
-    constexpr std::int32_t max_in_flight = 5;
     BatchPool const& pool = accumulator_.pool();
-    std::int32_t records = 0;
-    requests_.for_each<asked::Produce>([&](asked::Produce const& request) {
-        if (ProducerBatch const& batch = pool[request.batches.front()]; batch.queue == number)
-            records += batch.records;
-    });
-    return records < max_in_flight && may_drain(number, pool[queue.batches.front()]);
+    return in_flight_of(number, requests_, pool).records < librdkafka_window &&
+           may_drain(number, pool[queue.batches.front()]);
 }
 
 // A request times out with its first record, which closes the connection.
