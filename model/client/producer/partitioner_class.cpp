@@ -1,10 +1,10 @@
 #include "model/client/producer/partitioner_class.h"
 
 #include <algorithm>
-#include <array>
 #include <numeric>
-#include <string_view>
 #include <utility>
+
+#include "model/scenario/partitioner_choice.h"
 
 namespace odradek::kafka {
 
@@ -23,18 +23,9 @@ std::int32_t by_key(ChosenPartitioner::Topic const& topic, Arrivals::Record cons
 ChosenPartitioner::ChosenPartitioner(ProducerConfig const& config, PartitionerSpec spec,
                                      bool asked_once)
     : class_(config.partitioner),
-      spec_(std::move(spec)),
+      spec_(effective_partitioner(config, std::move(spec))),
       asked_once_(asked_once || config.is_librdkafka)
 {
-    if (!config.is_librdkafka || !spec_.empty())
-        return;
-    // In the order of PartitionerSpec::Name.
-    constexpr std::array<std::string_view, 7> names{
-        "random",         "consistent", "consistent_random", "murmur2",
-        "murmur2_random", "fnv1a",      "fnv1a_random"};
-    spec_.name = static_cast<PartitionerSpec::Name>(
-        std::ranges::find(names, config.librdkafka.partitioner) - names.begin());
-    spec_.sticky_linger = config.librdkafka.sticky_linger;
 }
 
 std::int32_t ChosenPartitioner::partition(Env const& env, Topic const& topic,

@@ -11,6 +11,7 @@
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/config/client_config.h"
 #include "model/base/protocol/internal_topics.h"
+#include "model/scenario/partitioner_choice.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/results/delays/delay_text.h"
@@ -153,19 +154,16 @@ void add_replica_changes(kafka::RunResult const& result, SymptomLines& lines)
 // Empty if the hash of a key does not decide the partition.
 std::string key_hash_name(kafka::ProducerWorkload const& producer, kafka::KafkaVersion version)
 {
-    // In the order of PartitionerSpec::Name.
-    constexpr std::array<char const*, 7> hashes{"",        "consistent", "consistent", "murmur2",
-                                                "murmur2", "fnv1a",      "fnv1a"};
     kafka::ProducerConfig const config = kafka::resolve_producer_config(version, producer.config);
     if (producer.key.gen == kafka::KeySpec::Gen::none || config.partitioner_ignore_keys ||
         config.partitioner != kafka::PartitionerClass::built_in)
         return {};
-    if (producer.partitioner.name)
-        return hashes.at(static_cast<std::size_t>(*producer.partitioner.name));
-    if (!producer.partitioner.empty())
-        return {};
-    std::string const& own = config.librdkafka.partitioner;
-    return config.is_librdkafka ? own.substr(0, own.find('_')) : "murmur2";
+    kafka::PartitionerSpec const spec = kafka::effective_partitioner(config, producer.partitioner);
+    if (!spec.name || spec.name == kafka::PartitionerSpec::Name::random)
+        return spec.empty() ? "murmur2" : "";
+    std::string_view const name =
+        kafka::librdkafka_partitioner_names.at(static_cast<std::size_t>(*spec.name));
+    return std::string{name.substr(0, name.find('_'))};
 }
 
 void add_different_hashes(kafka::Scenario const& scenario, SymptomLines& lines)
