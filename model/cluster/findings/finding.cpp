@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "model/base/catalog/causes/invariant_sets.h"
+#include "model/cluster/findings/stable_name.h"
 
 namespace odradek::kafka {
 
@@ -32,6 +33,11 @@ FindingKey Finding::key() const
 {
     return {kind,          cause.empty() ? name : "", cause, topic(),
             subject.group, subject.workload,          bound};
+}
+
+std::string stable_name(Finding const& finding)
+{
+    return finding.kind == FindingKind::lost ? "" : finding.name;
 }
 
 bool is_consumer_loss(Finding const& finding)

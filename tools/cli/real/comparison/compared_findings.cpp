@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "model/cluster/findings/finding_list.h"
+#include "model/cluster/findings/stable_name.h"
 #include "tools/cli/real/verdict/observability.h"
 
 namespace odradek::cli {
@@ -19,9 +20,7 @@ using FindingCounts = std::map<kafka::FindingKey, std::uint64_t>;
 kafka::FindingKey key_without_cause(kafka::Finding finding)
 {
     finding.cause.clear();
-    if (finding.kind ==
-        kafka::FindingKind::lost)  // Timing decides which invariant a loss violates.
-        finding.name.clear();
+    finding.name = kafka::stable_name(finding);
     return finding.key();
 }
 

@@ -8,6 +8,7 @@
 
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/catalog/laws.h"
+#include "model/cluster/findings/stable_name.h"
 
 namespace odradek::cli::assess {
 
@@ -112,8 +113,9 @@ Harm generalized(kafka::Finding const& finding)
         harm.what = fmt::format("the bound {} is exceeded", finding.name);
     }
     harm.mechanism.clear();
-    // Timing decides which of these names a finding gets.
-    if (harm.kind == Kind::lost || harm.name == "duplicate" ||
+    harm.name = kafka::stable_name(harm);
+    // Timing also decides which of these names a finding gets.
+    if (harm.name == "duplicate" ||
         (harm.source == Source::balance && harm.kind != Kind::failed_sends))
         harm.name.clear();
     return harm;
