@@ -99,11 +99,10 @@ std::string headroom_lines(Assessment const& result, Paint const& paint)
 
 std::string symptom_text(Assessment const& result, Paint const& paint)
 {
-    constexpr std::size_t max_lines = 5;
     std::string text;
     for (std::string const& line : symptom_lines(result))
-        text +=
-            text.empty() ? paint.strong(screen_lines(0, line)) : screen_lines(2, line, max_lines);
+        text += text.empty() ? paint.strong(screen_lines(0, line, SIZE_MAX))
+                             : screen_lines(2, line, SIZE_MAX);
     return text.empty() ? text : text + "\n";
 }
 
@@ -164,7 +163,7 @@ std::string assessment_text(Output const& output, bool verbose, Paint const& pai
     if (result.internal_error)
         bottom += screen_lines(0, internal_error_note(output), SIZE_MAX);
     for (std::string const& note : scope_notes(result))
-        bottom += screen_lines(0, note, verbose ? SIZE_MAX : 3);
+        bottom += screen_lines(0, note, SIZE_MAX);
     if (verbose && !result.race_reduction.empty())
         bottom += screen_lines(0, "Rare races: " + result.race_reduction, SIZE_MAX);
     for (std::size_t i = 0; verbose && i < result.findings.size(); ++i)
@@ -191,7 +190,7 @@ std::string assessment_text(Output const& output, bool verbose, Paint const& pai
         std::size_t const shown = advice.size() + risks.size() - omitted;
         std::string text = top + advice_lines(advice, shown) + fixed;
         for (std::size_t i = 0; i + omitted < risks.size(); ++i)
-            text += screen_lines(0, risks[i], verbose ? SIZE_MAX : 3);
+            text += screen_lines(0, risks[i], SIZE_MAX);
         if (omitted != 0)
             text += fmt::format("-v shows the details of all {}.\n",
                                 counted(result.findings.size(), "finding"));
