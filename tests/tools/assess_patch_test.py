@@ -5,6 +5,7 @@ from __future__ import annotations
 import html
 import json
 import pathlib
+import re
 import shlex
 import subprocess
 import sys
@@ -243,6 +244,16 @@ class Assumptions(Case):
         self.assertNotIn("also change the servers",
                          report({"compose.yaml": compose(MAP_SERVICE)}, "lost-disk", 1))
 
+    def test_a_listener_that_prevents_replication_needs_a_manual_change(self) -> None:
+        service = MAP_SERVICE + "      KAFKA_DEFAULT_REPLICATION_FACTOR: 3\n"
+        for address, code in ("k{0}:9092", 0), ("localhost:909{0}", 2), ("k1:9092", 2):
+            listener = f"      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://{address}\n"
+            self.assess({"compose.yaml": compose(service + listener)}, "no-fault",
+                        "--report=text=text", code=code)
+            text = " ".join((self.folder / "text").read_text().split())
+            note = re.search(r"By hand.*advertised.listeners \(compose.yaml:", text)
+            self.assertEqual(bool(note), code == 2, text)
+
     def test_junit_fails_if_no_row_could_run(self) -> None:
         self.assess({"server.properties": SERVER}, "zone-loss", "--report=junit=a.xml", code=2)
         self.assertIn("<failure", (self.folder / "a.xml").read_text())
@@ -270,6 +281,16 @@ class Scenarios(Case):
             if row["name"] in rows:
                 self.assertIn(row["result"], ("survived", "risk"))
                 odradek("validate", row["delay"]["file"], cwd=self.folder, code=0)
+
+    def test_no_note_ends_in_the_middle_of_a_sentence(self) -> None:
+        given = json.loads((SCENARIOS / "checkout.json").read_text())
+        given["workloads"]["billing"] = {"type": "consumer-group", "group": "very long " * 20,
+                                         "topics": ["orders"], "processingPerRecord": "200ms"}
+        self.assess_scenario(given, "no-fault", "--seeds=2", "--no-remedies", "--accept=backlog",
+                             "--report=text=text")
+        text = (self.folder / "text").read_text()
+        self.assertIn("Accepted: very long", text)
+        self.assertNotIn(" ...\n", text)
 
     def test_a_timeout_that_no_fault_outlasts_is_listed(self) -> None:
         given = json.loads((SCENARIOS / "checkout.json").read_text())

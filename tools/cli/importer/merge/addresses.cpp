@@ -1,5 +1,5 @@
-// Reports advertised addresses that cannot work. The simulation has no addresses, so a scenario
-// would otherwise pass although the real cluster cannot replicate.
+#include "tools/cli/importer/merge/addresses.h"
+
 #include <map>
 
 #include "model/base/config/values.h"
@@ -53,10 +53,11 @@ Origin advertised_origin(NodeFacts const& node)
 
 }  // namespace
 
-void check_addresses(Merge& merge)
+std::vector<AddressProblem> address_problems(Facts const& facts, ClusterPlan const& plan)
 {
+    std::vector<AddressProblem> problems;
     std::map<std::string, std::string> owners;  // The node ID by host and port.
-    for (NodeFacts const& node : merge.facts.nodes) {
+    for (NodeFacts const& node : facts.nodes) {
         if (node.kind == NodeFacts::Kind::description ||
             last_value_of(node.settings, "process.roles") == "controller")
             continue;
@@ -64,8 +65,7 @@ void check_addresses(Merge& merge)
         if (id.empty())
             id = last_value_of(node.settings, "broker.id");
         auto const report = [&](std::string const& problem) {
-            merge.ledger.difference(advertised_origin(node), "advertised.listeners",
-                                    problem + "; the simulated brokers can all be reached");
+            problems.push_back({advertised_origin(node), problem});
         };
         for (AdvertisedAddress const& address : advertised_addresses(node)) {
             bool const is_loopback =
@@ -74,12 +74,20 @@ void check_addresses(Merge& merge)
                 report("Kafka refuses to start if it advertises 0.0.0.0");
             else if (owners.try_emplace(address.host + ":" + address.port, id).first->second != id)
                 report("several brokers advertise the same address, so at most one can be reached");
-            if (is_loopback && node.has_own_loopback && merge.plan.broker_count() > 1 &&
+            if (is_loopback && node.has_own_loopback && plan.broker_count() > 1 &&
                 address.listener == inter_broker_listener(node))
                 report("the inter-broker listener advertises localhost, which is each follower's "
                        "own container, so replication cannot work");
         }
     }
+    return problems;
+}
+
+void check_addresses(Merge& merge)
+{
+    for (auto const& [origin, text] : address_problems(merge.facts, merge.plan))
+        merge.ledger.difference(origin, "advertised.listeners",
+                                text + "; the simulated brokers can all be reached");
 }
 
 }  // namespace odradek::importer

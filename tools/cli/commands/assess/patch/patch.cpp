@@ -11,6 +11,7 @@
 
 #include "tools/cli/commands/assess/patch/unified_diff.h"
 #include "tools/cli/importer/input/input_error.h"
+#include "tools/cli/importer/merge/addresses.h"
 
 namespace odradek::cli::assess {
 
@@ -111,8 +112,9 @@ Patch make_patch(Assessment const& result, importer::Sources const& sources)
     return patch;
 }
 
-void add_blindspots(AssessOptions& options, importer::Facts const& facts)
+void add_blindspots(AssessOptions& options, importer::Sources const& sources)
 {
+    importer::Facts const& facts = sources.facts;
     using Kind = importer::Blindspot::Kind;
     // With only some ephemeral disks, replacing all would make a safe cluster fail.
     auto const is_controller = [](importer::Setting const& setting) {
@@ -129,12 +131,21 @@ void add_blindspots(AssessOptions& options, importer::Facts const& facts)
         "again; use persistent storage",
         "a restart erases the logs on tmpfs, which is not simulated",
         "a file with settings of the servers is not among the inputs; add it with --from"};
-    for (auto const& [kind, origin] : facts.blindspots)
-        for (Failure const& failure : all_failures())
+    std::vector<importer::AddressProblem> const addresses =
+        importer::address_problems(facts, sources.plan);
+    for (Failure const& failure : all_failures()) {
+        std::map<std::string, std::string> places;  // The first place of each reason.
+        for (auto const& [kind, origin] : facts.blindspots)
             if (kind == Kind::unread_settings || failure.name == "rolling-restart" ||
                 (kind == Kind::memory_storage && failure.severity != Severity::none))
-                options.doubts[std::string{failure.name}] = fmt::format(
-                    "{} ({})", reasons.at(static_cast<std::size_t>(kind)), place_of(origin));
+                places.emplace(reasons.at(static_cast<std::size_t>(kind)), place_of(origin));
+        for (auto const& [origin, text] : addresses)
+            places.emplace(text + "; correct advertised.listeners", place_of(origin));
+        for (auto const& [reason, place] : places) {
+            std::string& doubt = options.doubts[std::string{failure.name}];
+            doubt += fmt::format("{}{} ({})", doubt.empty() ? "" : "; and ", reason, place);
+        }
+    }
 }
 
 }  // namespace odradek::cli::assess

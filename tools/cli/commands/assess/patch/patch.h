@@ -30,6 +30,6 @@ importer::Placement place_change(importer::Sources const& sources, SafeSetting c
 Patch make_patch(Assessment const& result, importer::Sources const& sources);
 
 // Sets the options that follow from the differences between the real cluster and its scenario.
-void add_blindspots(AssessOptions& options, importer::Facts const& facts);
+void add_blindspots(AssessOptions& options, importer::Sources const& sources);
 
 }  // namespace odradek::cli::assess
