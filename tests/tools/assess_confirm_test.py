@@ -73,6 +73,15 @@ class Confirmation(unittest.TestCase):
         self.assertIsNone(confirm["finding"]["command"])
         self.assertIn("backlog", confirm["finding"]["reason"])
 
+    def test_a_pass_does_not_mention_a_finding_that_cannot_be_confirmed(self) -> None:
+        slow = {"type": "consumer-group", "group": "slow", "topics": ["orders"],
+                "processingPerRecord": "200ms"}
+        for options, code in ((), 1), (("--accept", "backlog"), 0):
+            self.assess("--no-remedies", "--report", "text=a.txt", *options, code=code,
+                        row="no-fault", slow=slow)
+            self.assertEqual("cannot be confirmed" in (self.folder / "a.txt").read_text(),
+                             code == 1)
+
     def test_there_is_nothing_to_confirm_without_a_finding(self) -> None:
         self.assertIsNone(self.assess(row="no-fault", code=0)["confirm"])
 

@@ -66,6 +66,9 @@ std::vector<std::pair<std::string, RealCommand>> confirmation_lines(Output const
 {
     std::vector<std::pair<std::string, RealCommand>> lines;
     auto const add = [&](char const* subject, RealCommand const& real) {
+        // After a pass, this line would read as a doubt about the verdict.
+        if (real.command.empty() && output.result.exit_code() == ExitCode::held)
+            return;
         lines.emplace_back(real.command.empty()
                                ? fmt::format("The {} cannot be confirmed on Kafka:", subject)
                                : fmt::format("Confirm the {} on Kafka:", subject),
@@ -106,7 +109,7 @@ std::string confirmation_text(Output const& output)
 {
     std::string text;
     for (auto const& [lead, real] : confirmation_lines(output))
-        text += real.command.empty() ? screen_lines(0, lead + " " + real.reason + ".")
+        text += real.command.empty() ? screen_lines(0, lead + " " + real.reason + ".", SIZE_MAX)
                                      : fmt::format("{} {}\n", lead, real.command);
     return text;
 }
