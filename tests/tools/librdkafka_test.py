@@ -126,7 +126,8 @@ class Partitioners(unittest.TestCase):
     def test_two_producers_with_different_hashes_are_named(self) -> None:
         for shop, name in ((own({}), "consistent"), (own({"partitioner": "fnv1a_random"}), "fnv1a"),
                            (own({"partitioner": "murmur2_random"}), None),
-                           (own({"partitioner": "random"}), None), (own({}) | {"key": {"gen": "none"}}, None)):
+                           (own({"partitioner": "random"}), None),
+                           (own({}) | {"key": {"gen": "none"}}, None)):
             case = scenario(shop)
             case["workloads"]["java"] = scenario({})["workloads"]["shop"]
             text = " ".join(call("run", case, "--symptom", "reordered").stdout.split())

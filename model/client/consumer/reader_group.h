@@ -28,7 +28,13 @@ public:
     }
     bool find_coordinator() override
     {
-        std::optional<NodeId> const node = at_.metadata.least_loaded(at_.env, at_.network);
+        std::optional<NodeId> node = at_.metadata.least_loaded(at_.env, at_.network);
+        // librdkafka prefers its most recently used connection (rd_kafka_broker_weight_usable), so
+        // it avoids a frozen broker.
+        if (node && at_.config.is_librdkafka)
+            for (NodeId const other : at_.metadata.view().nodes())
+                if (at_.network.ready(other) && recency_of(other) > recency_of(*node))
+                    node = other;
         if (!node || !at_.network.make_ready(at_.env, *node, at_.out))
             return false;
         at_.requests.send(at_.network, at_.env, *node,
@@ -55,6 +61,19 @@ public:
     }
 
 private:
+    enum class Recency : std::uint8_t { stalled, idle, active };
+
+    Recency recency_of(NodeId node) const
+    {
+        constexpr Duration resolution{1'000'000'000};
+        at_.unpark(node);
+        std::optional<Instant> const sent = at_.network.oldest_request(node);
+        if (!sent)
+            return Recency::idle;
+        return at_.env.now - *sent > at_.config.fetch_max_wait + resolution ? Recency::stalled
+                                                                            : Recency::active;
+    }
+
     Reader& reader_;
     ReaderTurn at_;
 };

@@ -1,5 +1,7 @@
 #include "model/client/membership/coordinator_request_manager.h"
 
+#include <algorithm>
+
 #include "model/base/switches/rules/groups.h"
 #include "model/client/membership/commit_request_manager.h"
 #include "model/client/membership/group_membership.h"
@@ -24,9 +26,19 @@ NetworkClient::Config network_of(ConsumerConfig const& config, Channel channel)
             .max_idle = config.patience.connections_max_idle};
 }
 
+// rd_kafka_cgrp_serve: while it waits for its connection, librdkafka asks again every second.
+Instant CoordinatorRequestManager::requery_at(GroupTurn const& context) const
+{
+    constexpr Duration interval{1'000'000'000};
+    if (!context.config.is_librdkafka || !coordinator_ || connected() ||
+        network_.can_connect(context.env, *coordinator_))
+        return Instant::never();
+    return std::max(last_response_ + interval, lookup_at_);
+}
+
 void CoordinatorRequestManager::look_up(GroupTurn const& context)
 {
-    if (coordinator_ || lookup_in_flight_ || context.env.now < lookup_at_)
+    if (lookup_in_flight_ || context.env.now < (coordinator_ ? requery_at(context) : lookup_at_))
         return;
     lookup_in_flight_ = context.consumer.find_coordinator();
 }

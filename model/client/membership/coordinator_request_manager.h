@@ -38,6 +38,8 @@ public:
     void on_lookup_lost(GroupTurn const& context);
     bool is_looking_up() const { return lookup_in_flight_; }
     Instant looks_at() const { return lookup_at_; }  // The earliest time of the next lookup.
+    // The time of the next lookup although a coordinator is known; usually never.
+    Instant requery_at(GroupTurn const& context) const;
     // Forgets the coordinator, which forces a new lookup, and fails the requests in flight to it.
     void mark_unknown(GroupTurn const& context, words::CoordinatorNews::Kind reason);
     // Whether the connection is ready. Starts connecting if necessary.

@@ -79,8 +79,12 @@ void GroupMembership::beat(GroupTurn const& context)
         last_poll_ = context.env.now;
     NextOf next{context.env.now};
     on_heartbeat_step(context, next);
-    if (context.config.is_librdkafka)
+    if (context.config.is_librdkafka) {
         context.commits.commit_in_background(context, next);
+        if (context.coordinator.known())
+            context.coordinator.look_up(context);
+        next.consider(context.coordinator.requery_at(context));
+    }
     if (!context.coordinator.known() && !context.coordinator.is_looking_up())
         next.consider(context.coordinator.looks_at());
     next.consider(context.commits.sync_at());
