@@ -25,9 +25,9 @@ class Outcome:
     def kinds(self) -> set[str]:
         return {kind for kind, count in self.harm.items() if count}
 
-    def has_delays_of(self, real: "Outcome") -> bool:
+    def has_delays_of(self, real: "Outcome", slack: float = ABSOLUTE_TOLERANCE) -> bool:
         return all(abs(self.delays[name] - delay)
-                   <= max(RELATIVE_TOLERANCE * delay, ABSOLUTE_TOLERANCE)
+                   <= max(RELATIVE_TOLERANCE * delay, slack)
                    for name, delay in real.delays.items())
 
     def __str__(self) -> str:
@@ -106,20 +106,21 @@ class Agreement:
     source: Path = CLIENT
 
     def test(self, launcher: Launcher, _: Any) -> str:
-        same_kinds = same_delays = 0
+        same_kinds = same_delays = strictly = 0
         for seed in self.seeds:
             real = run_real(launcher, seed, command_of(CLIENT))
             simulated = run_simulated(launcher, seed)
             same_kinds += simulated.kinds() == real.kinds()
             same_delays += simulated.has_delays_of(real)
+            strictly += simulated.has_delays_of(real, slack=0)
             print(f"      {generate(seed)['name']}\n        real:      {real}\n"
                   f"        simulated: {simulated}", flush=True)
         summary = (f"of {len(self.seeds)} scenarios, {same_kinds} have the same kinds of finding, "
-                   f"and {same_delays} the same delays")
+                   f"and {same_delays} the same delays ({strictly} within 25 %)")
         assert same_kinds >= self.least_same_kinds, summary
         assert same_delays >= self.least_same_delays, summary
         return summary
 
 
 CASES = {"librdkafka-sample": Agreement([1, 1021, 3015], 3, 3),
-         "librdkafka-agreement": Agreement(list(range(3001, 3041)), 36, 32)}
+         "librdkafka-agreement": Agreement(list(range(6001, 6041)), 36, 32)}
