@@ -7,9 +7,9 @@
 #include "model/scenario/shapes.h"
 #include "model/scenario/units.h"
 #include "sim/trace/one_line.h"
+#include "tools/cli/commands/serve/served_tls.h"
 #include "tools/cli/commands/serve/wrapped_suite.h"
 #include "tools/cli/host/user_error.h"
-#include "tools/cli/host/whole_file.h"
 #include "tools/cli/importer/served/served_import.h"
 #include "tools/cli/output/error_text.h"
 #include "tools/cli/output/values.h"
@@ -17,7 +17,6 @@
 #include "tools/cli/runner/loading/chosen_variants.h"
 #include "tools/cli/runner/loading/load.h"
 #include "tools/cli/serving/control/control_json.h"
-#include "tools/cli/serving/security/key_store.h"
 
 namespace odradek::cli {
 
@@ -113,26 +112,6 @@ Sweep choose_served_run(std::string const& file, std::vector<kafka::Scenario> co
     return {file, variants.size(), {run}, "", ""};
 }
 
-// Returns the settings that name the PEM files. The user's own TLS files take precedence.
-std::vector<std::string> convert_key_stores(importer::ServedImport const& imported,
-                                            SecurityArguments const& own,
-                                            std::optional<ScratchDirectory>& directory)
-{
-    std::vector<std::string> settings;
-    for (auto const& [field, store] :
-         {std::pair{"certificate", own.certificate.empty() ? imported.key_store : std::nullopt},
-          std::pair{"ca", own.ca.empty() ? imported.trust_store : std::nullopt}}) {
-        if (!store)
-            continue;
-        if (!directory)
-            directory.emplace("odradek-tls-");
-        std::string const path = fmt::format("{}/{}.pem", directory->path(), field);
-        write_file(path, key_store_as_pem(store->path, store->password, store->key_password));
-        settings.push_back(fmt::format("/security/tls/{}={}", field, path));
-    }
-    return settings;
-}
-
 // The user has never seen the generated scenario, so a diagnostic names the imported file instead.
 void locate_in_imported_files(std::vector<kafka::Diagnostic>& diagnostics,
                               importer::ServedImport const& imported, std::string const& name)
@@ -158,7 +137,7 @@ ServedScenario::ServedScenario(ServeArguments const& arguments, ServeSettings co
     if (!arguments.files.empty() && importer::is_cluster_definition(arguments.files.front())) {
         imported = importer::import_served_cluster(arguments.files, inherited_variables(true));
         text = {arguments.files.front(), imported->scenario};
-        auto const tls = convert_key_stores(*imported, arguments.security, key_stores_);
+        auto const tls = convert_key_stores(imported->key_stores, arguments.security, key_stores_);
         complete.set.insert(complete.set.begin(), tls.begin(), tls.end());
         for (std::string const& difference : imported->differences)
             if (!arguments.quiet)

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "tools/cli/importer/application/compose_service.h"
+#include "tools/cli/importer/yaml/kafka_image.h"
 
 namespace odradek::importer {
 
@@ -14,6 +15,7 @@ struct BrokerSource {
     Settings settings;
     std::shared_ptr<ComposeService const> container;  // Null if the broker runs on the host.
     Environment variables;                            // Of its process.
+    ImageFamily family{ImageFamily::unknown};
 
     std::string setting(std::string_view key) const;
     std::string variable(std::string const& name) const;

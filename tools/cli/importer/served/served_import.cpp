@@ -12,6 +12,7 @@
 #include "tools/cli/importer/output/import_report.h"
 #include "tools/cli/importer/output/scenario.h"
 #include "tools/cli/importer/served/redpanda.h"
+#include "tools/cli/importer/served/reported_properties.h"
 #include "tools/cli/importer/served/security.h"
 #include "tools/cli/importer/text/properties_reader.h"
 #include "tools/cli/importer/yaml/compose/compose_project.h"
@@ -39,17 +40,17 @@ Element port_list(std::string key, std::vector<std::int32_t> const& ports)
     return list;
 }
 
-Element listener_workloads(ServedListeners const& listeners)
+Element listener_workloads(ServedListeners const& listeners, ServedSecurity const& security)
 {
     Element workloads = Element::object("workloads");
     for (auto const& [kafka_name, listener] : listeners) {
-        std::string name = kafka::lower(kafka_name);
-        std::ranges::replace(name, '_', '-');
+        std::string const name = workload_of_listener(kafka_name);
         Element& workload = workloads.add(Element::object(
             name, {Element::text("type", "external"),
                    Element::text("protocol", std::string{name_of(*listener.protocol)}),
                    Element::text("host", listener.host), port_list("ports", listener.ports)}));
         workload.add_unless_empty(port_list("advertisedPorts", listener.advertised_ports));
+        security.add_listener_fields(workload);
     }
     return workloads;
 }
@@ -83,13 +84,14 @@ public:
             return std::ranges::count(facts_.topics, topic.name, &TopicFacts::name) == 0;
         });
         ServedListeners const listeners = served_listeners(brokers, plan.brokers.size(), ledger_);
-        ServedSecurity security = served_security(brokers.front(), listeners, scripts_, ledger_);
+        ServedSecurity security = served_security(brokers, listeners, scripts_, ledger_);
         Element scenario = make_cluster_scenario(plan);
-        scenario.add_unless_empty(listener_workloads(listeners));
+        add_reported_properties(scenario, brokers, plan.target.kafka);
+        scenario.add_unless_empty(listener_workloads(listeners, security));
         scenario.add_unless_empty(std::move(registry_));
         scenario.add_unless_empty(std::move(security.section));
-        return {render_document(scenario), difference_messages(ledger_), security.key_store,
-                security.trust_store, [scenario](std::string const& pointer) {
+        return {render_document(scenario), difference_messages(ledger_), security.key_stores,
+                [scenario](std::string const& pointer) {
                     Origin const origin = origin_at(scenario, pointer);
                     return origin.file.empty() ? "" : place_of(origin);
                 }};
@@ -144,6 +146,7 @@ private:
     {
         BrokerSource& source = containers_[service.origin];
         source.container = std::make_shared<ComposeService const>(service, *compose_);
+        source.family = identify_image(read.peek(service["image"]).text).family;
         source.variables = source.container->file_variables;
         for (YamlNode const& variable : service["environment"].children)
             source.variables[variable.key] = read.peek(variable).text;

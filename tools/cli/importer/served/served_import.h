@@ -4,24 +4,17 @@
 
 #include <functional>
 #include <map>
-#include <optional>
 #include <string>
 #include <vector>
 
-namespace odradek::importer {
+#include "tools/cli/importer/served/key_store.h"
 
-// A Java key store, or a PEM file.
-struct KeyStoreFile {
-    std::string path;
-    std::string password;
-    std::string key_password;  // Empty: the same.
-};
+namespace odradek::importer {
 
 struct ServedImport {
     std::string scenario;  // Its passwords are hashed.
     std::vector<std::string> differences;
-    std::optional<KeyStoreFile> key_store;
-    std::optional<KeyStoreFile> trust_store;
+    std::vector<KeyStore> key_stores;
     // "file:line" of the input that a JSON pointer comes from; empty if there is none.
     std::function<std::string(std::string const&)> origin_of;
 };
