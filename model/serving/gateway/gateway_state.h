@@ -82,7 +82,7 @@ private:
         NodeId node;
         std::string name;
         std::string user;
-        SecurityProtocol protocol{};
+        SaslListener listener;
         std::uint32_t incarnation{0};
         std::uint16_t next_channel{0};
         std::map<std::uint16_t, ConnectionId> channels{};
@@ -143,6 +143,7 @@ private:
     std::uint64_t requests_{0};
     ClientObserver observer_;
     SecurityMonitor security_;
+    Reports reports_;
     std::optional<ProgramPhases> programs_;
     std::optional<RegistryServer> registry_;
     StreamNetwork streams_;
