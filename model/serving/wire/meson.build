@@ -6,7 +6,7 @@ wire_messages = custom_target('wire_messages',
 )
 generated_headers += wire_messages[0]
 
-sources += files('payloads.cpp')
+sources += files('payloads.cpp', 'reports.cpp')
 subdir('broker')
 subdir('codec')
 subdir('handlers')

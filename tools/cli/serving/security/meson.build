@@ -2,6 +2,7 @@ sources += files(
   'broker_tls.cpp',
   'certificates.cpp',
   'env_secrets.cpp',
+  'java_trust.cpp',
   'key_store.cpp',
   'openssl.cpp',
   'passwords.cpp',
