@@ -9,7 +9,6 @@
 
 #include "model/analysis/view/health.h"
 #include "model/cluster/situation.h"
-#include "model/serving/gateway/gateway.h"
 #include "model/serving/schemas/registry_server.h"
 #include "tools/cli/commands/serve/served_addresses.h"
 #include "tools/cli/host/build_version.h"
@@ -67,7 +66,9 @@ LiveServer::LiveServer(Sweep const& sweep, ServeArguments const& arguments,
       transport_(loop_, settings.transport, boot_.ports, tls_.get(), log_),
       registry_(open_registry(*sweep.variants.front().scenario)),
       http_(loop_.context(), http_options()),
-      run_(with_addresses(sweep), arguments, settings.max_recorded_bytes, data_, log_),
+      run_(with_addresses(sweep), arguments, settings.max_recorded_bytes, data_, log_,
+           arguments.command.empty() ? ServedRun::Recording::in_place
+                                     : ServedRun::Recording::staged),
       control_(run_, loop_, *this, fixture)
 {
     tls_.write_files();
@@ -159,7 +160,7 @@ ControlJson LiveServer::addresses() const
     ControlJson json = {{"schema", "odradek/serve/1"},
                         {"version", version},
                         {"kafka", to_string(run_.scenario()->run.kafka)}};
-    json.update(describe_ports(transport_.ports(), run_.scenario()->security, tls_));
+    json.update(describe_ports(transport_.ports(), tls_));
     json["controlUrl"] =
         "http://" + host_and_port(reachable_address(settings_.control_address), http_.port());
     json["seed"] = std::to_string(run_.seed());
@@ -213,9 +214,9 @@ void LiveServer::before_input()
     wake_at(clock() + shortest_sleep_);
 }
 
-bool LiveServer::has_served_requests()
+kafka::serving::GatewayActivity LiveServer::activity()
 {
-    return kafka::serving::activity_of(run_.cluster().cluster().gateway()).requests != 0;
+    return kafka::serving::activity_of(run_.cluster().cluster().gateway());
 }
 
 bool LiveServer::must_stop(sim::Instant now)
@@ -277,7 +278,8 @@ void LiveServer::boot()
 }
 
 Report LiveServer::run(std::function<void(ControlJson const&)> const& announce,
-                       std::function<void()> const& before_closing)
+                       std::function<void()> const& before_closing,
+                       std::function<void()> const& after_closing)
 {
     CrashNote const note("repeat: " + run_.replay_command());
     RunRecord record;
@@ -298,6 +300,8 @@ Report LiveServer::run(std::function<void(ControlJson const&)> const& announce,
     control_.cancel_requests();
     loop_.shut_down();
     log_.flush();
+    if (after_closing)
+        after_closing();
     if (fixture_ == nullptr)
         log_.info("stopping: healing all faults and checking the final state");
     Report report =

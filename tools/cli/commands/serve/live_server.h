@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "model/serving/gateway/gateway.h"
 #include "tools/cli/commands/serve/serve_settings.h"
 #include "tools/cli/commands/serve/served_tls.h"
 #include "tools/cli/host/http/http_server.h"
@@ -25,12 +26,19 @@ public:
 
     // Serves until a stop, and then lets the cluster recover and checks it. `announce` gets the
     // addresses when clients can connect. The report refers to this object.
-    // `before_closing` is called before the clients lose their connections.
+    // `before_closing` is called before the clients lose their connections, and `after_closing`
+    // before the run folder is written.
     Report run(std::function<void(ControlJson const&)> const& announce,
-               std::function<void()> const& before_closing = {});
+               std::function<void()> const& before_closing = {},
+               std::function<void()> const& after_closing = {});
     // Also stops as soon as `condition` holds, which it polls.
     void stop_when(std::function<bool()> condition) { stop_condition_ = std::move(condition); }
-    bool has_served_requests();
+    // Call it from `announce`. Signals then no longer stop the server.
+    void divert_signals(std::function<void(int)> handler)
+    {
+        loop_.divert_signals(std::move(handler));
+    }
+    kafka::serving::GatewayActivity activity();
 
 private:
     struct Boot {

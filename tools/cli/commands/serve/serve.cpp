@@ -10,8 +10,10 @@
 #include "tools/cli/commands/serve/wrapped_suite.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
+#include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/options/verb.h"
+#include "tools/cli/runner/results/result_json.h"
 #include "tools/cli/runner/results/summary.h"
 #include "tools/cli/runner/runs/entry_points.h"
 
@@ -79,41 +81,64 @@ ExitCode serve_fixture(Sweep const& sweep, ServeArguments arguments, ServeSettin
     return report.code;
 }
 
+// Decides the exit code before it prints, so that the text, the JSON and the process agree.
 ExitCode print_served_result(Report const& report, ServeArguments const& arguments,
-                             ServeSettings const& settings)
+                             ServeSettings const& settings, WrappedSuite const* suite = nullptr)
 {
-    print_run_result(report, arguments);
     bool const is_recorded =
         report.sweep->variants.front().scenario->external->recording != nullptr;
+    ExitCode code = suite != nullptr ? suite->exit_code(report.code) : report.code;
+    std::string report_error;
+    if (!settings.reports.empty() && !is_recorded)
+        report_error = "--report was not written, because the run cannot be replayed";
+    try {
+        if (!settings.reports.empty() && is_recorded)
+            write_run_reports(settings.reports, report, arguments, std::nullopt);
+    } catch (UserError const& error) {
+        report_error = error.file + ": " + error.message;
+    }
+    if (!report_error.empty() && code == ExitCode::held)
+        code = ExitCode::io;
+
+    if (settings.json) {
+        ControlJson json = ControlJson::parse(report_json(report));
+        json["verdict"] = verdict_word(code);
+        json["exitCode"] = static_cast<int>(code);
+        if (suite != nullptr)
+            json["command"] = suite->status_json();
+        fmt::print("{}", dump(json));
+        std::fflush(stdout);
+        if (std::string const& failure = report.runs.front().storage_failure; !failure.empty())
+            fmt::print(stderr, "odradek: {}; the files of the run are incomplete\n", failure);
+    } else {
+        print_run_result(report, arguments);
+    }
     fmt::print(stderr, "repeat{}: {}\n", is_recorded ? "" : " (the recorded part)",
                report.repeat());
-    if (settings.reports.empty())
-        return report.code;
-    if (is_recorded) {
-        write_run_reports(settings.reports, report, arguments, std::nullopt);
-        return report.code;
-    }
-    fmt::print(stderr, "odradek: --report was not written, because the run cannot be replayed\n");
-    return report.code == ExitCode::held ? ExitCode::io : report.code;
+    if (!report_error.empty())
+        fmt::print(stderr, "odradek: {}\n", report_error);
+    if (std::string const failure = suite != nullptr ? suite->failure() : ""; !failure.empty())
+        fmt::print(settings.json ? stderr : stdout, "{}  {}\n", verdict_word(code), failure);
+    return code;
 }
 
 ExitCode serve_suite(LiveServer& server, ServeArguments const& arguments,
                      ServeSettings const& settings)
 {
     WrappedSuite suite;
-    server.stop_when([&] { return suite.has_exited(); });
+    server.stop_when([&] { return suite.is_over(); });
     Report report = server.run(
         [&](ControlJson const& ready) {
             fmt::print("{}\n", settings.json ? compact_json(ready) : server_address_text(ready));
             std::fflush(stdout);
-            suite.start(arguments.command, ready, settings.json);
+            server.divert_signals([&](int number) { suite.forward(number); });
+            suite.start(arguments.command, ready,
+                        {.inherits_stdin = !arguments.stop_on_stdin_close,
+                         .keeps_stdout_free = settings.json});
         },
-        [&] { suite.end(); });
-    WrappedSuite::judge(report, server.has_served_requests());
-    ExitCode const code = suite.exit_code(print_served_result(report, arguments, settings));
-    if (std::string const failure = suite.failure(); !failure.empty())
-        fmt::print(settings.json ? stderr : stdout, "{}  {}\n", verdict_word(code), failure);
-    return code;
+        [&] { suite.ask_to_end(); }, [&] { suite.end(); });
+    WrappedSuite::judge(report, server.activity());
+    return print_served_result(report, arguments, settings, &suite);
 }
 
 ExitCode serve_cluster(ServeArguments const& arguments)

@@ -46,7 +46,7 @@ static void signal_descendants(pid_t parent, int number)
     }
 }
 
-GuardedProcess::GuardedProcess(supervisor::Launch launch, std::optional<std::array<int, 2>> outputs)
+GuardedProcess::GuardedProcess(supervisor::Launch launch, std::optional<std::array<int, 3>> streams)
 {
     auto const fail = [&](int error) {
         throw UserError{ExitCode::io, launch.executable,
@@ -68,8 +68,8 @@ GuardedProcess::GuardedProcess(supervisor::Launch launch, std::optional<std::arr
     control_ = keep_ends(::socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()));
     std::vector<char*> const arguments = null_terminated_pointers(launch.arguments);
     std::vector<char*> const environment = null_terminated_pointers(launch.environment);
-    auto const [standard_output, standard_error] =
-        outputs.value_or(std::array{guardian_ends[0].number(), guardian_ends[1].number()});
+    auto const [standard_input, standard_output, standard_error] =
+        streams.value_or(std::array{-1, guardian_ends[0].number(), guardian_ends[1].number()});
     std::optional<unsigned> user;
     if (launch.is_unprivileged && ::geteuid() == 0)
         user = supervisor::unprivileged_user_id;
@@ -78,8 +78,8 @@ GuardedProcess::GuardedProcess(supervisor::Launch launch, std::optional<std::arr
         fail(errno);
     if (guardian_ == 0)
         guardian::run({launch.executable.c_str(), arguments.data(), environment.data(),
-                       launch.directory.c_str(), standard_output, standard_error,
-                       guardian_ends[2].number(), user});
+                       launch.directory.c_str(), standard_input, standard_output, standard_error,
+                       guardian_ends[2].number(), user, streams.has_value()});
     guardian_ends.clear();
     if (int const error = receive_reply(); error > 0) {
         kill();

@@ -16,10 +16,11 @@ namespace odradek::cli {
 
 class GuardedProcess {
 public:
-    // Starts the program with an empty stdin. Throws a UserError (exit code 74) if that fails.
-    // It writes to the descriptors in `outputs` if they are given, and otherwise to read().
+    // Starts the program, or throws a UserError (exit code 74). It has an empty stdin, and writes
+    // to read(). With `streams`, it is a foreground job (see guardian::Plan), and has those
+    // descriptors as stdin (-1: empty), stdout and stderr.
     explicit GuardedProcess(supervisor::Launch launch,
-                            std::optional<std::array<int, 2>> outputs = std::nullopt);
+                            std::optional<std::array<int, 3>> streams = std::nullopt);
     ~GuardedProcess() { kill(); }
     GuardedProcess(GuardedProcess const&) = delete;
     GuardedProcess& operator=(GuardedProcess const&) = delete;

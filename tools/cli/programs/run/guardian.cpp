@@ -51,8 +51,9 @@ void close_inherited_descriptors()
 
 void arrange_guardian_descriptors(Plan const& plan)
 {
-    std::array sources{::open("/dev/null", O_RDONLY), plan.standard_output, plan.standard_error,
-                       plan.control};
+    std::array sources{plan.standard_input < 0 ? ::open("/dev/null", O_RDONLY)
+                                               : plan.standard_input,
+                       plan.standard_output, plan.standard_error, plan.control};
     for (int& source : sources) {  // A source may have the number of a target.
         source = source < 0 ? source : ::fcntl(source, F_DUPFD, guardian_socket + 1);
         if (source < 0)
@@ -113,9 +114,9 @@ pid_t peek_at_child(idtype_t type, pid_t id, int states = WEXITED)
                : -1;
 }
 
-void signal_guarded_program(pid_t program, int number)
+void signal_guarded_program(pid_t program, int number, bool is_foreground)
 {
-    ::kill(number == SIGSTOP || number == SIGCONT ? -program : program, number);
+    ::kill(is_foreground || number == SIGSTOP || number == SIGCONT ? -program : program, number);
     // Threads stop asynchronously. The wait is bounded, because one in vfork() cannot stop.
     for (int ms = 0;
          number == SIGSTOP && ms < 200 && peek_at_child(P_PID, program, WEXITED | WSTOPPED) == 0;
@@ -123,9 +124,11 @@ void signal_guarded_program(pid_t program, int number)
         ::poll(nullptr, 0, 1);
 }
 
-// Returns when the program has exited or the control socket has closed.
-void watch_guarded_program(pid_t program)
+// Returns when the program has exited or the control socket has closed. The result is true if the
+// program has exited after a signal.
+bool watch_guarded_program(pid_t program, bool is_foreground)
 {
+    bool was_signalled = false;
     sigset_t all_but_child;
     sigfillset(&all_but_child);
     sigdelset(&all_but_child, SIGCHLD);
@@ -142,10 +145,31 @@ void watch_guarded_program(pid_t program)
             continue;
         unsigned char number = 0;
         if (::read(guardian_socket, &number, 1) != 1)
-            return;
-        signal_guarded_program(program, number);
+            return false;
+        signal_guarded_program(program, number, is_foreground);
+        was_signalled = was_signalled || number != SIGQUIT;
         send_guardian_reply({Reply::Kind::done});
     }
+    return was_signalled;
+}
+
+// Reaps the program, and waits for the rest of its group or for the control socket to close.
+int await_guarded_group(pid_t program)
+{
+    int status = 0;
+    ::waitpid(program, &status, 0);
+    for (pollfd control{guardian_socket, POLLIN, 0}; ::kill(-program, 0) == 0;) {
+        unsigned char number = 0;
+        if (::waitpid(-1, nullptr, WNOHANG) > 0 || ::poll(&control, 1, 10) <= 0)
+            continue;
+        if (::read(guardian_socket, &number, 1) != 1) {
+            ::kill(-program, SIGKILL);
+            break;
+        }
+        ::kill(-program, number);
+        send_guardian_reply({Reply::Kind::done});
+    }
+    return status;
 }
 
 // Returns the number of killed children. When one dies, this process adopts its children in turn.
@@ -173,12 +197,16 @@ int kill_adopted_children()
     return killed;
 }
 
-int end_guarded_program(pid_t program)
+int end_guarded_program(pid_t program, bool awaits_group)
 {
-    ::kill(-program, SIGKILL);
-    ::kill(program, SIGKILL);  // The program may have left its process group.
     int status = 0;
-    ::waitpid(program, &status, 0);
+    if (awaits_group) {
+        status = await_guarded_group(program);
+    } else {
+        ::kill(-program, SIGKILL);
+        ::kill(program, SIGKILL);  // The program may have left its process group.
+        ::waitpid(program, &status, 0);
+    }
     while (int const killed = kill_adopted_children())
         for (int i = 0; i < killed; ++i)
             ::wait(nullptr);
@@ -204,8 +232,9 @@ void run(Plan const& plan)
     ::sigaction(SIGCHLD, &wake, nullptr);
     arrange_guardian_descriptors(plan);
     pid_t const program = start_guarded_program(plan);
-    watch_guarded_program(program);
-    send_guardian_reply({Reply::Kind::exited, end_guarded_program(program)});
+    bool const was_signalled = watch_guarded_program(program, plan.is_foreground);
+    send_guardian_reply(
+        {Reply::Kind::exited, end_guarded_program(program, was_signalled && plan.is_foreground)});
     // Closing the socket with an unread signal could discard the reply.
     for (char ignored = 0; ::read(guardian_socket, &ignored, 1) == 1;) {
     }

@@ -1,7 +1,7 @@
 // The guardian is the parent process of a program that runs in real time. It kills the program and
 // its descendants when its control socket closes, which also happens if Odradek is killed.
 //
-// Each byte on that socket is a signal for the program: SIGTERM, SIGINT, SIGSTOP or SIGCONT.
+// Each byte on that socket is the number of a signal for the program.
 #pragma once
 
 #include <cstdint>
@@ -16,10 +16,14 @@ struct Plan {
     char* const* arguments;
     char* const* environment;
     char const* directory;
+    int standard_input;  // -1: /dev/null.
     int standard_output;
     int standard_error;
     int control;
     std::optional<unsigned> user;  // The user ID to switch to, which is also the group ID.
+    // As in a terminal, each signal goes to the whole process group. After one, the program counts
+    // as running until that group is empty, because a shell exits before its children's teardown.
+    bool is_foreground;
 };
 
 struct Reply {

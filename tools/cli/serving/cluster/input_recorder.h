@@ -6,6 +6,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <utility>
 
 #include "tools/cli/serving/recording/recording.h"
 
@@ -26,6 +27,8 @@ public:
     // A scenario that replays the run so far, and begins its final recovery (the settle phase) at
     // `now` unless it has already begun. Null if the recording is incomplete.
     std::shared_ptr<kafka::Scenario const> replay(sim::Instant now);
+    // After the last input: the recording's files have been copied to this folder.
+    void move_to(std::string folder) { folder_ = std::move(folder); }
     std::uint64_t bytes() const { return writer_.bytes_written(); }
     std::string const& write_error() const { return write_error_; }  // Empty: none.
 

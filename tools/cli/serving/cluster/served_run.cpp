@@ -21,6 +21,13 @@ RunRequest served_replay_request(Sweep const& sweep)
             .tracks_delays = true};
 }
 
+std::unique_ptr<ScratchDirectory> make_recording_stage()
+{
+    constexpr char const* prefix = "odradek-run-";
+    remove_abandoned_scratch_directories(prefix);
+    return std::make_unique<ScratchDirectory>(prefix);
+}
+
 Report served_report(Sweep const& sweep, RunRecord record)
 {
     Report report{&sweep, {}, record.outcome == Outcome::interrupted, {}, ExitCode::held};
@@ -42,20 +49,54 @@ ServedRun::Output ServedRun::reserve_output(std::string const& out) const
 }
 
 ServedRun::ServedRun(Sweep sweep, RunArguments const& arguments, std::uint64_t max_recorded_bytes,
-                     ServedData& data, ServerLog& log)
+                     ServedData& data, ServerLog& log, Recording recording)
     : sweep_(std::move(sweep)),
+      log_(log),
       output_(reserve_output(arguments.out)),
-      folder_(output_.root, *scenario(), seed()),
-      recorder_(folder(), scenario(), max_recorded_bytes,
+      stage_(recording == Recording::staged ? make_recording_stage() : nullptr),
+      folder_(
+          std::make_unique<RunFolder>(stage_ ? stage_->path() : output_.root, *scenario(), seed())),
+      recorder_(folder_->path(), scenario(), max_recorded_bytes,
                 [&log](std::string const& message) { log.warn("the run folder", message); }),
-      cluster_(scenario(), seed(), data.begin_run(folder()), data, recorder_)
+      cluster_(scenario(), seed(), data.begin_run(folder_->path()), data, recorder_)
 {
-    sweep_.file = folder() + "/scenario.json";
+    sweep_.file = folder_->path() + "/scenario.json";
+    if (!stage_)
+        point_latest();
+}
+
+void ServedRun::point_latest() const
+{
     try {
         RunFolder::point_latest(output_.root, *scenario(), seed());
     } catch (UserError const& error) {  // Servers with different seeds compete for the link.
-        log.warn("the run folder", error.file + ": " + error.message);
+        log_.warn("the run folder", error.file + ": " + error.message);
     }
+}
+
+// Call it after the last input.
+void ServedRun::leave_stage()
+{
+    namespace fs = std::filesystem;
+    std::error_code error;
+    if (!fs::exists(folder(), error))
+        output_ = reserve_output(output_.root);
+    auto target = std::make_unique<RunFolder>(output_.root, *scenario(), seed());
+    for (char const* const name : {recording_setup_file, recording_inputs_file,
+                                   recording_state_file, recording_schemas_file}) {
+        fs::path const from = fs::path{folder_->path()} / name;
+        fs::path const to = fs::path{target->path()} / name;
+        if (!fs::exists(from, error))
+            continue;
+        if (fs::create_hard_link(from, to, error); error)  // It is another file system.
+            fs::copy_file(from, to, error);
+        if (error)
+            throw io_error(to.string(), "cannot be written", error);
+    }
+    folder_ = std::move(target);
+    recorder_.move_to(folder_->path());
+    sweep_.file = folder_->path() + "/scenario.json";
+    point_latest();
 }
 
 std::optional<Sweep> ServedRun::snapshot()
@@ -70,10 +111,10 @@ void ServedRun::save_trace(RunRecord& record)
 {
     RunRequest request = served_replay_request(sweep_);
     request.story = [&](sim::StoryEvent const&, std::string_view lines) {
-        folder_.add_story(lines);
+        folder_->add_story(lines);
     };
     request.history = [&](kafka::history::History const& history) {
-        folder_.write_history(history);
+        folder_->write_history(history);
     };
     Watch progress{interrupted_flag()};
     RunRecord const replayed = run_one(request, progress);
@@ -94,7 +135,8 @@ Report ServedRun::finish(RunRecord record, Trace trace)
     Watch progress{interrupted_flag()};
     cluster_.settle(record, progress);
     std::error_code absent;
-    auto const restored = std::filesystem::file_size(folder() + "/" + recording_state_file, absent);
+    auto const restored =
+        std::filesystem::file_size(folder_->path() + "/" + recording_state_file, absent);
     bool const is_small = recorder_.bytes() + (absent ? 0 : restored) <= small_recording_bytes &&
                           record.result.events <= small_run_events;
     bool const saves_trace = is_small || trace == Trace::always;
@@ -102,6 +144,8 @@ Report ServedRun::finish(RunRecord record, Trace trace)
     bool const needs_replay =
         saves_trace || record.outcome != Outcome::held || !record.result.violations.empty();
     try {
+        if (stage_)
+            leave_stage();
         std::optional<Sweep> const replay =
             needs_replay && !interrupted_flag() ? snapshot() : std::nullopt;
         if (replay) {
@@ -111,10 +155,10 @@ Report ServedRun::finish(RunRecord record, Trace trace)
         if (replay && saves_trace)
             save_trace(record);
         else
-            folder_.add_story("The trace was not saved. `odradek replay . --story` prints it.\n");
+            folder_->add_story("The trace was not saved. `odradek replay . --story` prints it.\n");
         if (record.storage_failure.empty())
             record.storage_failure = recorder_.write_error();
-        folder_.finish(one_run_json(sweep_, record), record);
+        folder_->finish(one_run_json(sweep_, record), record);
     } catch (UserError const& error) {
         record.storage_failure = error.file + ": " + error.message;
     }

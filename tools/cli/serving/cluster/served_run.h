@@ -9,6 +9,7 @@
 #include <string>
 
 #include "tools/cli/host/file_lock.h"
+#include "tools/cli/host/scratch_directory.h"
 #include "tools/cli/runner/folders/folder.h"
 #include "tools/cli/runner/runs/all_runs.h"
 #include "tools/cli/runner/runs/arguments.h"
@@ -19,16 +20,20 @@ namespace odradek::cli {
 
 class ServedRun {
 public:
+    // A staged recording stays in a temporary directory until finish(), because a wrapped command
+    // may clean its folder.
+    enum class Recording : std::uint8_t { in_place, staged };
+
     // `sweep` must have one variant with one seed, and its scenario a complete ExternalSetup.
     ServedRun(Sweep sweep, RunArguments const& arguments, std::uint64_t max_recorded_bytes,
-              ServedData& data, ServerLog& log);
+              ServedData& data, ServerLog& log, Recording recording);
 
     ServedCluster& cluster() { return cluster_; }
     std::shared_ptr<kafka::Scenario const> const& scenario() const
     {
         return sweep_.variants.front().scenario;
     }
-    std::string const& folder() const { return folder_.path(); }
+    std::string folder() const { return run_folder_path(output_.root, *scenario(), seed()); }
     std::uint64_t seed() const { return sweep_.variants.front().first_seed; }
     std::string replay_command() const { return sweep_.command(); }
 
@@ -49,11 +54,15 @@ private:
     };
     // Tries `out`, then `out`/concurrent-2, and so on: servers must not share a recording.
     Output reserve_output(std::string const& out) const;
+    void point_latest() const;
+    void leave_stage();
     void save_trace(RunRecord& record);
 
     Sweep sweep_;
+    ServerLog& log_;
     Output output_;
-    RunFolder folder_;
+    std::unique_ptr<ScratchDirectory> stage_;
+    std::unique_ptr<RunFolder> folder_;
     InputRecorder recorder_;
     ServedCluster cluster_;
 };

@@ -30,7 +30,18 @@ struct EventLoop::State {
     std::optional<boost::asio::thread_pool> background;
     std::optional<Clock::time_point> next_wake;
     Callback on_wake;
+    std::function<void(int)> on_signal;
     bool stop_requested{false};
+
+    void await_signal()
+    {
+        signals->async_wait([this](boost::system::error_code error, int number) {
+            if (error)
+                return;
+            on_signal(number);
+            await_signal();
+        });
+    }
 };
 
 EventLoop::EventLoop() : state_(std::make_unique<State>()) {}
@@ -39,7 +50,17 @@ void EventLoop::stop_on_signals()
 {
     std::signal(SIGPIPE, SIG_IGN);  // The run folder is completed even if stderr has no reader.
     state_->signals.emplace(state_->context, SIGINT, SIGTERM);
-    state_->signals->async_wait([this](boost::system::error_code, int) { request_stop(); });
+    state_->on_signal = [this](int) { request_stop(); };
+    state_->await_signal();
+}
+
+void EventLoop::divert_signals(std::function<void(int)> handler)
+{
+    state_->on_signal = std::move(handler);
+    for (int const number : {SIGHUP, SIGQUIT})
+        if (struct sigaction now{};
+            ::sigaction(number, nullptr, &now) == 0 && now.sa_handler != SIG_IGN)
+            state_->signals->add(number);  // Under nohup, it stays ignored.
 }
 
 EventLoop::~EventLoop() = default;
@@ -118,6 +139,7 @@ void EventLoop::stop_when_stdin_closes()
 void EventLoop::shut_down()
 {
     request_stop();
+    state_->on_signal = [](int) {};
     catch_interrupts();
     if (state_->background)
         state_->background->join();

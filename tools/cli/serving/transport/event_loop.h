@@ -37,6 +37,8 @@ public:
     void run_in_background(Callback work, Callback done);
 
     void stop_on_signals();  // SIGINT and SIGTERM
+    // After stop_on_signals(), passes these two, SIGHUP and SIGQUIT to `handler` instead.
+    void divert_signals(std::function<void(int)> handler);
     void stop_when_stdin_closes();
     void request_stop();
     bool stop_requested() const;
