@@ -32,12 +32,21 @@ bool names_password(std::string_view name)
                                [&](std::string_view key) { return name.ends_with(key); });
 }
 
+bool is_below_users(std::string_view pointer)
+{
+    return pointer.starts_with("/security/users") ||
+           (pointer.starts_with("/workloads/") &&
+            pointer.substr(std::min(pointer.find('/', 11), pointer.size()))
+                .starts_with("/sasl/users"));
+}
+
 // Whether a JSON pointer names the password of a SASL user. A step on the command line has no
 // /timeline prefix, so only the end of its pointer is tested.
 bool is_user_password(std::string_view pointer)
 {
     return pointer.ends_with("/password") &&
-           (pointer.starts_with("/security/") || pointer.ends_with("/with/password"));
+           (pointer.starts_with("/security/") || is_below_users(pointer) ||
+            pointer.ends_with("/with/password"));
 }
 
 bool resembles_password(std::string name)
@@ -225,7 +234,7 @@ std::string mask_setting(std::string const& setting)
     std::size_t const start = setting.starts_with('{') ? 0 : setting.find('=') + 1;
     std::string const key = setting.substr(0, start == 0 ? 0 : start - 1);
     std::string const value = setting.substr(start);
-    if (key.starts_with("/security/users") && !is_user_password(key) && value != "null" &&
+    if (is_below_users(key) && !is_user_password(key) && value != "null" &&
         value.find('{') == std::string::npos)
         return key + "=" + hidden_password;  // It is invalid, and probably a password.
     if (is_program_input(key) || value == "null" || mask_passwords(setting) == setting)

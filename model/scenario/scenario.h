@@ -99,6 +99,14 @@ struct SupervisorSpec {
     bool operator==(SupervisorSpec const&) const = default;
 };
 
+// Properties that a broker reports to real clients, but that do not affect the simulation.
+struct ReportedBrokerSpec {
+    ConfigMap config;                   // The keys of the simulated configuration take precedence.
+    std::vector<std::string> log_dirs;  // In the order of the simulated directories.
+
+    bool operator==(ReportedBrokerSpec const&) const = default;
+};
+
 struct ClusterSpec {
     struct Controllers {
         ControllerMode mode{ControllerMode::kraft};
@@ -137,6 +145,8 @@ struct ClusterSpec {
     ConfigMap features;
     std::optional<SupervisorSpec> supervisor{};
     RemoteStoreSettings remote_store{usual_remote_store()};  // All fields are set.
+    std::string id{};  // Empty: it depends on the seed, or is random in a served cluster.
+    std::vector<ReportedBrokerSpec> reported{};  // In the order of the brokers' IDs.
 
     bool operator==(ClusterSpec const&) const = default;
 

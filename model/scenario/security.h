@@ -70,6 +70,15 @@ struct UserSpec {
     bool operator==(UserSpec const&) const = default;
 };
 
+// A password for one SCRAM mechanism, as `kafka-configs` and `kafka-storage format` create it.
+struct ScramCredentialSpec {
+    std::string user;
+    SaslMechanism mechanism{SaslMechanism::scram_sha_256};
+    std::string password;  // A hash.
+
+    bool operator==(ScramCredentialSpec const&) const = default;
+};
+
 struct ChangePasswordDetails {
     std::string user;
     std::string password;
@@ -107,18 +116,39 @@ constexpr bool uses_sasl(SecurityProtocol protocol)
     return protocol >= SecurityProtocol::sasl_plaintext;
 }
 
+// Replaces the mechanisms and the session lifetime of the `security` section.
+struct ListenerSaslSpec {
+    std::vector<SaslMechanism> mechanisms;  // Empty: no login succeeds.
+    std::map<std::string, UserSpec> users;  // For PLAIN only, like those of a JAAS entry.
+    std::optional<sim::Duration> session_lifetime;
+
+    bool operator==(ListenerSaslSpec const&) const = default;
+};
+
+// An empty field has the value of SecuritySpec::tls.
+struct ListenerTlsSpec {
+    std::string certificate;  // A PEM file with the chain and its key.
+    std::string ca;
+    std::optional<TlsSpec::ClientAuth> client_auth;
+
+    bool operator==(ListenerTlsSpec const&) const = default;
+};
+
 // The listener through which the clients of an external workload reach the brokers.
 struct ListenerSpec {
     std::optional<SecurityProtocol> protocol;    // Nothing: SecuritySpec::default_protocol().
     std::string host;                            // Advertised. Empty: the server's address.
     std::vector<std::int32_t> ports;             // By broker. Empty: the server chooses them.
     std::vector<std::int32_t> advertised_ports;  // Empty: `ports`.
+    std::optional<ListenerSaslSpec> sasl{};
+    std::optional<ListenerTlsSpec> tls{};
 
     bool operator==(ListenerSpec const&) const = default;
 };
 
 struct SecuritySpec {
-    std::map<std::string, UserSpec> users;
+    std::map<std::string, UserSpec> users;  // For all mechanisms and listeners.
+    std::vector<ScramCredentialSpec> scram_credentials;
     std::vector<SaslMechanism> mechanisms;          // Empty: all.
     std::optional<sim::Duration> session_lifetime;  // connections.max.reauth.ms
     std::optional<TlsSpec> tls;
@@ -134,7 +164,7 @@ struct SecuritySpec {
     {
         using enum SecurityProtocol;
         bool const has_tls = tls && tls->enabled;
-        if (users.empty())
+        if (users.empty() && scram_credentials.empty())
             return has_tls ? ssl : plaintext;
         return has_tls ? sasl_ssl : sasl_plaintext;
     }

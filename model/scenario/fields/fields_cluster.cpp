@@ -13,6 +13,7 @@
 #include "model/base/versions/metadata_version.h"
 #include "model/base/versions/missing_features.h"
 #include "model/scenario/decoder.h"
+#include "model/scenario/fields/served_shapes.h"
 #include "model/scenario/selector.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
@@ -251,6 +252,13 @@ constexpr std::array cluster_fields{
         "remoteStore", "Speed and reliability of the remote store of tiered storage, which "
                        "remote.log.storage.system.enable turns on.")
         .as(remote_store_shape)
+        .quiet(),
+    field<&ClusterSpec::id>("id", "Cluster ID. Default: a generated one.")
+        .as(cluster_id_type)
+        .quiet(),
+    field<&ClusterSpec::reported>("reported", "Properties that each broker, in the order of IDs, "
+                                              "reports to real clients but does not apply.")
+        .as(reported_broker_shape)
         .quiet(),
 };
 

@@ -1,11 +1,16 @@
-// External clients in a scenario file: their workload, and the faults aimed at their requests.
+// External clients in a scenario file: their workload, the faults aimed at their requests, and the
+// properties that brokers report to them.
+#include <algorithm>
 #include <array>
 #include <limits>
+#include <utility>
 
 #include <fmt/format.h>
 
+#include "model/base/config/values.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/details.h"
+#include "model/scenario/fields/served_shapes.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
 
@@ -30,6 +35,13 @@ constexpr std::array listener_fields{
         "advertisedPorts", "Port that each broker advertises, if it is mapped to one of `ports`.")
         .within(1, highest_listener_port)
         .quiet(),
+    field<&ExternalWorkload::listener, &ListenerSpec::sasl>(
+        "sasl", "The listener's own SASL settings. They replace `security.mechanisms` and "
+                "`security.sessionLifetime`.")
+        .as(listener_sasl_shape),
+    field<&ExternalWorkload::listener, &ListenerSpec::tls>(
+        "tls", "The listener's own TLS settings. An omitted one comes from `security.tls`.")
+        .as(listener_tls_shape),
 };
 
 void check_listener(Decoder& decoder, Fields& fields, ListenerSpec const& listener)
@@ -49,6 +61,13 @@ void check_listener(Decoder& decoder, Fields& fields, ListenerSpec const& listen
              count != nullptr && count->value.text != "1")
         decoder.error(count->value, R"(several clients cannot share "ports")",
                       "declare a workload for each");
+    SecurityProtocol const protocol = listener.protocol.value_or(SecurityProtocol::plaintext);
+    if (!uses_sasl(protocol))
+        fields.refuse("sasl", R"("sasl" needs a protocol with SASL)",
+                      R"(set "protocol" to SASL_PLAINTEXT or SASL_SSL)");
+    if (!uses_tls(protocol))
+        fields.refuse("tls", R"("tls" needs a protocol with TLS)",
+                      R"(set "protocol" to SSL or SASL_SSL)");
     constexpr std::size_t longest_host = 253;
     if (listener.host.size() > longest_host ||
         listener.host.find_first_of(" /,") != std::string::npos)
@@ -62,6 +81,48 @@ bool check_external_workload(Decoder& decoder, Fields& fields, ExternalWorkload&
         decoder.key_error(*machine, "an external client has no simulated machine",
                           "remove \"machine\"");
     return true;
+}
+
+bool read_reported_config(Decoder& decoder, Node const& node, FieldRow const&, void* into)
+{
+    if (!decoder.is_object(node, "config"))
+        return false;
+    for (Member const& member : node.members) {
+        std::optional<std::string> const value = decoder.scalar_text(member.value);
+        // Other keys inherit these values in another unit.
+        if (value && time_unit_of(member.name) > 1 && server_synonyms(member.name).size() > 1 &&
+            !std::in_range<std::int32_t>(to_number(*value).value_or(INT64_MAX)))
+            decoder.error(member.value, member.name + " must be a 32-bit integer");
+        else if (value)
+            (*static_cast<ConfigMap*>(into))[member.name] = *value;
+    }
+    return true;
+}
+
+constexpr FieldType reported_config_type{
+    read_reported_config,
+    [](FieldRow const&, void const* from) {
+        return config_node(*static_cast<ConfigMap const*>(from));
+    },
+    R"({"type": "object", "additionalProperties": {"type": ["string", "number", "boolean"]}})"};
+
+constexpr std::array reported_broker_fields{
+    field<&ReportedBrokerSpec::config>(
+        "config", "Properties for DescribeConfigs. Those in `cluster.config` take precedence.")
+        .as(reported_config_type),
+    field<&ReportedBrokerSpec::log_dirs>("logDirs", "Paths of the broker's log directories.")
+        .quiet(),
+};
+
+bool read_cluster_id(Decoder& decoder, Node const& node, FieldRow const&, void* into)
+{
+    constexpr std::size_t longest_id = 255;
+    std::optional<std::string> const id = decoder.string(node);
+    if (id && (id->empty() || id->size() > longest_id ||
+               std::ranges::any_of(*id, [](char c) { return c <= ' ' || c > '~'; })))
+        decoder.error(node, "invalid cluster ID", "use the output of `kafka-storage random-uuid`");
+    *static_cast<std::string*>(into) = id.value_or("");
+    return id.has_value();
 }
 
 constexpr FieldType served_api_type{
@@ -130,6 +191,10 @@ constexpr std::array drop_rows{
 
 Shape const external_shape =
     shape<ExternalWorkload, check_external_workload>("an external workload", listener_fields);
+
+Shape const reported_broker_shape =
+    shape<ReportedBrokerSpec>("a broker's report", reported_broker_fields).notes();
+FieldType const cluster_id_type{read_cluster_id, name_node, R"({"type": "string"})"};
 
 std::span<DetailsRow const> details_of_requests() { return drop_rows; }
 

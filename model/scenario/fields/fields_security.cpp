@@ -1,6 +1,7 @@
 // The `security` section, and the steps that change passwords and ACLs.
 #include <algorithm>
 #include <array>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -8,6 +9,7 @@
 #include "model/base/text/spelling.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/details.h"
+#include "model/scenario/fields/served_shapes.h"
 #include "model/scenario/schema.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
@@ -123,7 +125,74 @@ constexpr FieldType users_type{
     read_users, write_users,
     R"({"type": "object", "additionalProperties": {"$ref": "#/definitions/user"}})"};
 
+constexpr std::array scram_credential_fields{
+    field<&ScramCredentialSpec::user>("user", "Name of the user.")
+        .needed(R"(for example, "alice")"),
+    field<&ScramCredentialSpec::mechanism>("mechanism", "The mechanism that accepts the password.")
+        .words("- SCRAM-SHA-256 SCRAM-SHA-512")
+        .needed(R"(for example, "SCRAM-SHA-512")"),
+    field<&ScramCredentialSpec::password>("password", "Password, or its hash.")
+        .as(password_type)
+        .needed("give the password"),
+};
+
+constexpr Shape scram_credential_shape =
+    shape<ScramCredentialSpec>("a SCRAM credential", scram_credential_fields).notes();
+
+void check_session_lifetime(Decoder& decoder, Fields& fields, std::optional<sim::Duration> lifetime)
+{
+    if (lifetime && lifetime->ms() < 1)
+        decoder.error(*fields.get("sessionLifetime"), "the session lifetime must be at least 1ms",
+                      "omit it if sessions do not expire");
+}
+
+constexpr std::array listener_sasl_fields{
+    field<&ListenerSaslSpec::mechanisms>("mechanisms", "Enabled SASL mechanisms.")
+        .words("PLAIN SCRAM-SHA-256 SCRAM-SHA-512")
+        .needed(R"(for example, ["PLAIN"])"),
+    field<&ListenerSaslSpec::users>("users", "Users by name that can log in only on this listener, "
+                                             "and only with PLAIN, as in a JAAS entry.")
+        .whole(users_type),
+    field<&ListenerSaslSpec::session_lifetime>(
+        "sessionLifetime", "Time after which a client must authenticate again. Default: never."),
+};
+
+bool check_listener_sasl(Decoder& decoder, Fields& fields, ListenerSaslSpec& sasl)
+{
+    if (!fields.is_sound())
+        return true;
+    check_session_lifetime(decoder, fields, sasl.session_lifetime);
+    if (std::ranges::count(sasl.mechanisms, SaslMechanism::plain) == 0)
+        fields.refuse("users", "the users of a listener need the mechanism PLAIN",
+                      "enable it, or move them to security.scramCredentials");
+    return true;
+}
+
 // -- TLS
+
+void check_pem_path(Decoder& decoder, Fields& fields, char const* name, std::string const& path)
+{
+    if (path.find("-----BEGIN") != std::string::npos)
+        decoder.error(*fields.get(name), fmt::format("\"{}\" must be the path of a file", name),
+                      "save the PEM text in a file");
+}
+
+constexpr std::array listener_tls_fields{
+    field<&ListenerTlsSpec::certificate>(
+        "certificate", "PEM file with the listener's certificate chain and its unencrypted key.")
+        .quiet(),
+    field<&ListenerTlsSpec::ca>("ca", "PEM file with the CAs of the clients' certificates.")
+        .quiet(),
+    field<&ListenerTlsSpec::client_auth>("clientAuth", "The listener's ssl.client.auth.")
+        .words("none requested required"),
+};
+
+bool check_listener_tls(Decoder& decoder, Fields& fields, ListenerTlsSpec& tls)
+{
+    check_pem_path(decoder, fields, "certificate", tls.certificate);
+    check_pem_path(decoder, fields, "ca", tls.ca);
+    return true;
+}
 
 constexpr std::array tls_fields{
     field<&TlsSpec::enabled>("enabled", "If false, the brokers do not use TLS.").quiet(),
@@ -147,11 +216,9 @@ bool check_tls(Decoder& decoder, Fields& fields, TlsSpec& tls)
 {
     if (tls.certificate.empty())
         fields.refuse("key", R"("key" needs "certificate")", "give both, or neither");
-    for (auto const& [name, path] : {std::pair{"certificate", &tls.certificate},
-                                     std::pair{"key", &tls.key}, std::pair{"ca", &tls.ca}})
-        if (path->find("-----BEGIN") != std::string::npos)
-            decoder.error(*fields.get(name), fmt::format("\"{}\" must be the path of a file", name),
-                          "save the PEM text in a file");
+    check_pem_path(decoder, fields, "certificate", tls.certificate);
+    check_pem_path(decoder, fields, "key", tls.key);
+    check_pem_path(decoder, fields, "ca", tls.ca);
     constexpr std::size_t longest_common_name = 64;
     for (std::string const& name : tls.clients)
         if (name.empty() || name.size() > longest_common_name || name == "ca" ||
@@ -172,6 +239,11 @@ constexpr std::array security_fields{
     field<&SecuritySpec::users>("users", "SASL users by name. If there are any, clients must "
                                          "authenticate, unless their workload has a `protocol`.")
         .whole(users_type),
+    field<&SecuritySpec::scram_credentials>(
+        "scramCredentials", "Passwords that are valid for only one SCRAM mechanism, like those "
+                            "that `kafka-configs` creates.")
+        .as(scram_credential_shape)
+        .quiet(),
     field<&SecuritySpec::mechanisms>("mechanisms", "Enabled SASL mechanisms. Default: all.")
         .words("PLAIN SCRAM-SHA-256 SCRAM-SHA-512")
         .quiet(),
@@ -200,7 +272,7 @@ bool check_security(Decoder& decoder, Fields& fields, SecuritySpec& security)
     security.has_authorizer = fields.get("acls") != nullptr;
     if (!fields.is_sound())
         return true;
-    if (security.users.empty() && !decoder.scenario().has_sasl())
+    if (!uses_sasl(security.default_protocol()) && !decoder.scenario().has_sasl())
         for (char const* const name : {"mechanisms", "sessionLifetime"})
             fields.refuse(name, fmt::format("\"{}\" needs a user", name),
                           R"(add "users", or --user NAME:PASSWORD)");
@@ -211,9 +283,7 @@ bool check_security(Decoder& decoder, Fields& fields, SecuritySpec& security)
     if (Node const* const given = fields.get("mechanisms");
         given != nullptr && security.mechanisms.empty())
         decoder.error(*given, "no mechanism is enabled", "omit the list to enable all");
-    if (security.session_lifetime && security.session_lifetime->ms() < 1)
-        decoder.error(*fields.get("sessionLifetime"), "the session lifetime must be at least 1ms",
-                      "omit it if sessions do not expire");
+    check_session_lifetime(decoder, fields, security.session_lifetime);
     if (security.has_authorizer && decoder.scenario().cluster.zookeeper)
         decoder.not_simulated(*fields.get("acls"), "ZooKeeper's AclAuthorizer is not simulated",
                               "use KRaft mode, which has StandardAuthorizer");
@@ -235,21 +305,34 @@ void tidy_security(SecuritySpec const& security, Node& json)
 // -- Steps
 
 constexpr std::array password_change_fields{
-    field<&ChangePasswordDetails::user>("user", "One of `security.users`.")
+    field<&ChangePasswordDetails::user>("user", "A user that the scenario declares.")
         .needed(R"(for example, "alice")"),
     field<&ChangePasswordDetails::password>("password", "New password, for all mechanisms.")
         .as(password_type)
         .needed("give the new password"),
 };
 
+std::set<std::string_view> declared_user_names(Scenario const& scenario)
+{
+    std::set<std::string_view> names;
+    for (auto const& [name, user] : scenario.security.users)
+        names.insert(name);
+    for (ScramCredentialSpec const& credential : scenario.security.scram_credentials)
+        names.insert(credential.user);
+    for (Workload const& workload : scenario.workloads)
+        if (auto const* const client = std::get_if<ExternalWorkload>(&workload.is);
+            client != nullptr && client->listener.sasl)
+            for (auto const& [name, user] : client->listener.sasl->users)
+                names.insert(name);
+    return names;
+}
+
 bool check_password_change(Decoder& decoder, Fields& fields, ChangePasswordDetails& change)
 {
-    auto const& users = decoder.scenario().security.users;
+    std::set<std::string_view> const users = declared_user_names(decoder.scenario());
     if (!fields.is_sound("user") || users.contains(change.user))
         return true;
-    std::vector<std::string_view> names;
-    for (auto const& [name, user] : users)
-        names.push_back(name);
+    std::vector<std::string_view> const names(users.begin(), users.end());
     decoder.error(*fields.get("user"), fmt::format("there is no user \"{}\"", change.user),
                   names.empty() ? "add it to security.users, or with --user NAME:PASSWORD"
                                 : listed("users", names));
@@ -283,6 +366,11 @@ constexpr std::array security_rows{
 Shape const security_shape = shape<SecuritySpec, check_security>("security", security_fields)
                                  .notes()
                                  .tidied<SecuritySpec, tidy_security>();
+
+Shape const listener_sasl_shape =
+    shape<ListenerSaslSpec, check_listener_sasl>("sasl", listener_sasl_fields).notes();
+Shape const listener_tls_shape =
+    shape<ListenerTlsSpec, check_listener_tls>("tls", listener_tls_fields).notes();
 
 std::span<DetailsRow const> details_of_security() { return security_rows; }
 Node schema_of_user() { return schema_of({&user_shape}); }

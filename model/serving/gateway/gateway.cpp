@@ -24,7 +24,8 @@ Gateway::Gateway(Situation const& cluster)
     : setup_(cluster.scenario.external),
       has_machines_(cluster.scenario.cluster.has_machines()),
       observer_(cluster.scenario),
-      security_(cluster.scenario)
+      security_(cluster.scenario),
+      reports_(cluster.scenario.cluster)
 {
     if (cluster.scenario.has_program_workload())
         programs_.emplace(cluster);
@@ -34,8 +35,9 @@ Gateway::Gateway(Situation const& cluster)
         Roster::Client const& client = cluster.roster.plans()[i];
         Workload const& workload = cluster.workload(client);
         if (auto const* const external = std::get_if<ExternalWorkload>(&workload.is))
-            endpoints_[i] = {client.node, cluster.name(client.node), workload.user,
-                             cluster.scenario.protocol_of(*external)};
+            endpoints_[i] = {
+                client.node, cluster.name(client.node), workload.user,
+                sasl_listener_of(cluster.scenario.security, workload.name, external->listener)};
     }
 }
 
@@ -167,9 +169,9 @@ void Gateway::open(World const& world, ExternalInput const& input)
              .second)
         ++endpoint.next_channel;
     schedule(connections_[input.connection] = {
-                 {input.connection, input.client, input.broker, endpoint.protocol},
+                 {input.connection, input.client, input.broker, endpoint.listener.protocol},
                  {*broker, endpoint.next_channel++},
-                 {endpoint.name, endpoint.user, SaslSession{endpoint.protocol}}});
+                 {endpoint.name, endpoint.user, SaslSession{endpoint.listener}}});
 }
 
 void Gateway::receive(World const& world, Connection& connection, std::string_view bytes)
@@ -183,6 +185,8 @@ void Gateway::receive(World const& world, Connection& connection, std::string_vi
         world.engine.process(connection.peer.node).as<Broker>()->config().version;
     measure_frame(request, bytes);
     security_.admit(context(world, request.origin), connection.security, request, bytes, release);
+    reports_.note_member(request.frame, connection.security.host);
+    request.reports = reports_;
     if (request.frame.api != nullptr)
         request.name = request.frame.api->request_name;
     bool const is_served = request.admission.kind == Admission::Kind::serve;

@@ -23,7 +23,7 @@ SecurityMonitor::SecurityMonitor(Scenario const& scenario)
 {
     SecurityState state =
         decode_saved_security(scenario.external->saved_security).value_or(SecurityState{});
-    state.configure(scenario.security, scenario.run.kafka);
+    state.configure(scenario);
     state_ = std::make_shared<SecurityState const>(std::move(state));
 }
 
@@ -36,7 +36,7 @@ void SecurityMonitor::change_state(StateChange const& change)
     for (auto const& [key, credential] : state_->credentials)
         if (auto const found = next.credentials.find(key);
             found == next.credentials.end() || found->second != credential)
-            changed_users_.insert(key.first);
+            changed_users_.insert(key.user);
     state_ = std::make_shared<SecurityState const>(std::move(next));
 }
 
@@ -75,7 +75,7 @@ void SecurityMonitor::restore_password(std::uint32_t number)
         }
     change_state([&](SecurityState& state) {
         for (auto const& [key, credential] : change.before->credentials)
-            if (key.first == change.user)
+            if (key.user == change.user)
                 state.credentials[key] = credential;
     });
 }
@@ -173,17 +173,16 @@ void SecurityMonitor::on_client_close(Context const& context, ConnectionSecurity
 void SecurityMonitor::admit(Context const& context, ConnectionSecurity& connection,
                             RequestPayload& request, std::string_view bytes, KafkaVersion release)
 {
-    SecuritySpec const& spec = state_->spec;
     SaslSession::Result result;
     if (std::optional<SaslStep> const step = connection.sasl.raw_step(bytes)) {
         request.frame.api =
             &*std::ranges::find(served_apis(), ApiKey::sasl_authenticate, &Api::key);
-        result = connection.sasl.on_step(spec, *step, context.now);
+        result = connection.sasl.on_step(*step, context.now);
     } else {
         request.frame = decode_request(bytes, release);
         request.origin.client_id = request.frame.client_id;
         if (uses_sasl(request.origin.protocol))
-            result = connection.sasl.on_request(spec, request.frame, context.now);
+            result = connection.sasl.on_request(request.frame, context.now);
         else
             result.admission = admit_without_login(request.frame);
     }

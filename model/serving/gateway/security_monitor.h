@@ -24,7 +24,7 @@ struct ConnectionSecurity {
     std::string client_name;  // "app[0]"
     std::string user;
     SaslSession sasl{};
-    std::string host{"127.0.0.1"};
+    std::string host{default_client_address};
     bool is_active{false};  // From its first request until it is closed.
 };
 

@@ -66,14 +66,20 @@ std::string encode_sasl_step(SaslStep const& step)
     return bytes + step.user + step.reply;
 }
 
-std::vector<std::string> enabled_mechanisms(SecuritySpec const& spec)
+SaslListener sasl_listener_of(SecuritySpec const& security, std::string name,
+                              ListenerSpec const& listener)
 {
-    std::vector<std::string> names;
+    SaslListener result{std::move(name),
+                        listener.protocol.value_or(security.default_protocol()),
+                        {},
+                        listener.sasl ? listener.sasl->session_lifetime
+                                      : security.session_lifetime};
+    auto const& listed = listener.sasl ? listener.sasl->mechanisms : security.mechanisms;
     for (std::size_t i = 0; i < sasl_mechanism_names.size(); ++i)
-        if (spec.mechanisms.empty() ||
-            std::ranges::count(spec.mechanisms, static_cast<SaslMechanism>(i)) != 0)
-            names.emplace_back(sasl_mechanism_names.at(i));
-    return names;
+        if ((listed.empty() && !listener.sasl) ||
+            std::ranges::count(listed, static_cast<SaslMechanism>(i)) != 0)
+            result.mechanisms.emplace_back(sasl_mechanism_names.at(i));
+    return result;
 }
 
 Admission admit_without_login(RequestFrame const& frame)
@@ -91,8 +97,7 @@ std::optional<SaslStep> SaslSession::raw_step(std::string_view bytes) const
     return expects_raw_token() ? std::optional{decode_sasl_step(bytes)} : std::nullopt;
 }
 
-SaslResult SaslSession::on_request(SecuritySpec const& spec, RequestFrame const& frame,
-                                   sim::Instant now)
+SaslResult SaslSession::on_request(RequestFrame const& frame, sim::Instant now)
 {
     if (!frame.problem.empty() && user_)
         return {};  // The broker closes the connection.
@@ -100,13 +105,13 @@ SaslResult SaslSession::on_request(SecuritySpec const& spec, RequestFrame const&
         return {{},
                 "sent an invalid request before it logged in; a login begins with SaslHandshake"};
     if (state_ == State::authenticated)
-        return after_login(spec, frame, now);
+        return after_login(frame, now);
     if (state_ == State::other_mechanism)
         return sasl_disconnect({});
     if (state_ != State::exchange)
-        return before_handshake(spec, frame);
+        return before_handshake(frame);
     if (auto const* const login = std::any_cast<SaslAuthenticateRequest>(&frame.body))
-        return on_step(spec, decode_sasl_step(login->auth_bytes.data), now);
+        return on_step(decode_sasl_step(login->auth_bytes.data), now);
     return {
         {.kind = frame.body.has_value() ? Admission::Kind::refuse : Admission::Kind::disconnect,
          .closes = true,
@@ -116,56 +121,59 @@ SaslResult SaslSession::on_request(SecuritySpec const& spec, RequestFrame const&
         fmt::format("sent {} in the middle of its SASL exchange", frame.api->name)};
 }
 
-SaslResult SaslSession::before_handshake(SecuritySpec const& spec, RequestFrame const& frame)
+SaslResult SaslSession::before_handshake(RequestFrame const& frame)
 {
     if (frame.api->key == ApiKey::sasl_handshake)
-        return on_handshake(spec, frame);
+        return on_handshake(frame);
     if (frame.api->key != ApiKey::api_versions || state_ != State::versions)
         return sasl_disconnect(fmt::format("sent {} without logging in; set its security.protocol "
                                            "to {}, with a user and a password",
-                                           frame.api->name, name_of(protocol_)));
+                                           frame.api->name, name_of(listener_.protocol)));
     if (auto const* const request = std::any_cast<ApiVersionsRequest>(&frame.body);
         request != nullptr && is_valid(*request, frame.version))
         state_ = State::handshake;
     return {{.precedes_login = true}};
 }
 
-SaslResult SaslSession::on_handshake(SecuritySpec const& spec, RequestFrame const& frame)
+SaslResult SaslSession::on_handshake(RequestFrame const& frame)
 {
     std::string const& name = std::any_cast<SaslHandshakeRequest const&>(frame.body).mechanism;
-    std::vector<std::string> const enabled = enabled_mechanisms(spec);
+    std::vector<std::string> const& enabled = listener_.mechanisms;
     if (std::ranges::count(enabled, name) == 0)
         return {{.kind = user_ ? Admission::Kind::disconnect : Admission::Kind::serve,
                  .closes = true,
-                 .error = Error::unsupported_sasl_mechanism},
+                 .error = Error::unsupported_sasl_mechanism,
+                 .mechanisms = enabled},
                 fmt::format("uses the SASL mechanism \"{}\", but the brokers offer {}; change its "
                             "sasl.mechanism",
-                            name.substr(0, 64), fmt::join(enabled, ", "))};
+                            name.substr(0, 64),
+                            enabled.empty() ? "none on this listener"
+                                            : fmt::to_string(fmt::join(enabled, ", ")))};
     auto const mechanism = static_cast<SaslMechanism>(
         std::ranges::find(sasl_mechanism_names, name) - sasl_mechanism_names.begin());
     if (user_ && mechanism != mechanism_) {
         state_ = State::other_mechanism;
-        return {{}, "changed its SASL mechanism when it logged in again"};
+        return {{.mechanisms = enabled}, "changed its SASL mechanism when it logged in again"};
     }
     state_ = State::exchange;
     mechanism_ = mechanism;
     is_raw_ = frame.version == 0;
-    return {};
+    return {{.mechanisms = enabled}};
 }
 
-SaslResult SaslSession::after_login(SecuritySpec const& spec, RequestFrame const& frame,
-                                    sim::Instant now)
+SaslResult SaslSession::after_login(RequestFrame const& frame, sim::Instant now)
 {
-    if (frame.api->key == ApiKey::sasl_handshake && spec.session_lifetime && now >= next_renewal_) {
+    if (frame.api->key == ApiKey::sasl_handshake && listener_.session_lifetime &&
+        now >= next_renewal_) {
         next_renewal_ = now + sim::Duration{1'000'000'000};
-        return on_handshake(spec, frame);
+        return on_handshake(frame);
     }
     if (now > expiry_)
         return {.admission = {.kind = Admission::Kind::disconnect}, .has_expired = true};
     return {admit_without_login(frame)};
 }
 
-SaslResult SaslSession::on_step(SecuritySpec const& spec, SaslStep const& step, sim::Instant now)
+SaslResult SaslSession::on_step(SaslStep const& step, sim::Instant now)
 {
     Admission admission{.kind = is_raw_ ? Admission::Kind::raw_token : Admission::Kind::serve,
                         .token = step.reply};
@@ -179,9 +187,9 @@ SaslResult SaslSession::on_step(SecuritySpec const& spec, SaslStep const& step, 
                                           user_.value_or(""), step.user)});
     state_ = State::authenticated;
     user_ = step.user;
-    if (spec.session_lifetime) {
-        admission.session_lifetime = *spec.session_lifetime;
-        expiry_ = now + *spec.session_lifetime;
+    if (listener_.session_lifetime) {
+        admission.session_lifetime = *listener_.session_lifetime;
+        expiry_ = now + *listener_.session_lifetime;
     }
     return {admission, {}, step.user};
 }

@@ -6,6 +6,8 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "model/base/protocol/errors.h"
 #include "model/scenario/security.h"
@@ -33,6 +35,16 @@ struct SaslStep {
 };
 std::string encode_sasl_step(SaslStep const& step);
 
+// The SASL settings of a listener, with the defaults of the `security` section.
+struct SaslListener {
+    std::string name{};  // Of its workload.
+    SecurityProtocol protocol{};
+    std::vector<std::string> mechanisms{};
+    std::optional<sim::Duration> session_lifetime{};
+};
+SaslListener sasl_listener_of(SecuritySpec const& security, std::string name,
+                              ListenerSpec const& listener);
+
 // The broker's reaction to a request.
 struct Admission {
     enum class Kind : std::uint8_t {
@@ -49,6 +61,7 @@ struct Admission {
     std::string message{};
     std::string token{};
     sim::Duration session_lifetime{};
+    std::vector<std::string> mechanisms{};  // For SaslHandshake.
 };
 
 class SaslSession {
@@ -60,17 +73,21 @@ public:
         bool has_expired{false};
     };
 
-    explicit SaslSession(SecurityProtocol protocol = {}) : protocol_(protocol) {}
+    explicit SaslSession(SaslListener listener = {}) : listener_(std::move(listener)) {}
 
     // After a handshake of version 0, tokens have no header. Their steps go to on_step().
     std::optional<SaslStep> raw_step(std::string_view bytes) const;
-    Result on_request(SecuritySpec const& spec, RequestFrame const& frame, sim::Instant now);
-    Result on_step(SecuritySpec const& spec, SaslStep const& step, sim::Instant now);
+    Result on_request(RequestFrame const& frame, sim::Instant now);
+    Result on_step(SaslStep const& step, sim::Instant now);
 
-    bool needs_login() const { return uses_sasl(protocol_) && state_ != State::authenticated; }
+    bool needs_login() const
+    {
+        return uses_sasl(listener_.protocol) && state_ != State::authenticated;
+    }
     bool expects_token() const { return state_ == State::exchange; }
     bool expects_raw_token() const { return expects_token() && is_raw_; }
     SaslMechanism mechanism() const { return mechanism_; }
+    std::string const& listener() const { return listener_.name; }
 
 private:
     enum class State : std::uint8_t {
@@ -81,12 +98,12 @@ private:
         authenticated
     };
 
-    Result before_handshake(SecuritySpec const& spec, RequestFrame const& frame);
-    Result on_handshake(SecuritySpec const& spec, RequestFrame const& frame);
-    Result after_login(SecuritySpec const& spec, RequestFrame const& frame, sim::Instant now);
+    Result before_handshake(RequestFrame const& frame);
+    Result on_handshake(RequestFrame const& frame);
+    Result after_login(RequestFrame const& frame, sim::Instant now);
     Result fail(SaslStep const& step) const;
 
-    SecurityProtocol protocol_;
+    SaslListener listener_;
     State state_{State::versions};
     SaslMechanism mechanism_{};
     bool is_raw_{false};
@@ -95,7 +112,6 @@ private:
     sim::Instant next_renewal_;
 };
 
-std::vector<std::string> enabled_mechanisms(SecuritySpec const& spec);
 // For a connection that needs no login, or has completed it.
 Admission admit_without_login(RequestFrame const& frame);
 

@@ -2,6 +2,7 @@
 
 #include "model/base/record_bytes/big_endian.h"
 #include "model/base/record_bytes/byte_reader.h"
+#include "model/scenario/scenario.h"
 
 namespace odradek::kafka::serving {
 
@@ -36,12 +37,20 @@ Code read_security_code(ByteReader& in, Code first, Code last)
 
 }  // namespace
 
-void SecurityState::configure(SecuritySpec const& given, KafkaVersion release)
+void SecurityState::configure(Scenario const& scenario)
 {
-    spec = given;
-    has_host_ranges = release >= KafkaVersion{4, 4};
+    spec = scenario.security;
+    has_host_ranges = scenario.run.kafka >= KafkaVersion{4, 4};
+    for (Workload const& workload : scenario.workloads)
+        if (auto const* const client = std::get_if<ExternalWorkload>(&workload.is);
+            client != nullptr && client->listener.sasl)
+            for (auto const& [name, user] : client->listener.sasl->users)
+                credentials[{name, SaslMechanism::plain, workload.name}] = {.keys = user.password};
     for (auto const& [name, user] : spec.users)
         set_password(name, user.password);
+    for (ScramCredentialSpec const& one : spec.scram_credentials)
+        if (!spec.users.contains(one.user))
+            credentials[{one.user, one.mechanism}] = {.keys = one.password};
     for (AclSpec const& entry : std::exchange(spec.acls, {}))
         for (Acl& acl : acls_of(entry))
             acls.emplace(std::move(acl), CreatedBy::scenario);
@@ -50,8 +59,12 @@ void SecurityState::configure(SecuritySpec const& given, KafkaVersion release)
 void SecurityState::set_password(std::string const& user, std::string const& hash)
 {
     using enum SaslMechanism;
-    for (SaslMechanism const mechanism : {plain, scram_sha_256, scram_sha_512})
-        credentials[{user, mechanism}] = {.creator = CreatedBy::scenario, .keys = hash};
+    if (spec.users.contains(user))
+        for (SaslMechanism const mechanism : {plain, scram_sha_256, scram_sha_512})
+            credentials.try_emplace({user, mechanism});
+    for (auto entry = credentials.lower_bound({user, plain});
+         entry != credentials.end() && entry->first.user == user; ++entry)
+        entry->second = {.creator = CreatedBy::scenario, .keys = hash};
 }
 
 std::string encode_saved_security(SecurityState const& state)
@@ -66,8 +79,8 @@ std::string encode_saved_security(SecurityState const& state)
                                 {acl.name, acl.principal, acl.host});
     for (auto const& [key, credential] : state.credentials)
         if (credential.creator == CreatedBy::client) {
-            put_security_fields(bytes, {code(SavedSecurityKind::credential), code(key.second)},
-                                {key.first, credential.salt, credential.keys});
+            put_security_fields(bytes, {code(SavedSecurityKind::credential), code(key.mechanism)},
+                                {key.user, credential.salt, credential.keys});
             put_i32(bytes, credential.iterations);
         }
     return bytes;

@@ -7,10 +7,13 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <utility>
+#include <tuple>
 
-#include "model/base/versions/version.h"
 #include "model/serving/security/acl.h"
+
+namespace odradek::kafka {
+struct Scenario;
+}
 
 namespace odradek::kafka::serving {
 
@@ -32,7 +35,17 @@ struct Credential {
 };
 
 struct SecurityState {
-    using CredentialKey = std::pair<std::string, SaslMechanism>;
+    struct CredentialKey {
+        std::string user;
+        SaslMechanism mechanism{};
+        std::string listener{};  // The name of its workload. Empty: all listeners.
+
+        bool operator<(CredentialKey const& other) const
+        {
+            return std::tie(user, mechanism, listener) <
+                   std::tie(other.user, other.mechanism, other.listener);
+        }
+    };
 
     // Kafka has no such limits. They cap memory use and the processing time of a request.
     static constexpr std::size_t max_acls = 10'000;
@@ -43,7 +56,8 @@ struct SecurityState {
     std::map<CredentialKey, Credential> credentials;
     std::map<Acl, CreatedBy> acls;
 
-    void configure(SecuritySpec const& given, KafkaVersion release);
+    void configure(Scenario const& scenario);
+    // Replaces all passwords of the user.
     void set_password(std::string const& user, std::string const& hash);
 };
 

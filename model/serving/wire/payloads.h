@@ -13,6 +13,7 @@
 #include "model/serving/security/sasl_session.h"
 #include "model/serving/wire/codec/frame.h"
 #include "model/serving/wire/origin.h"
+#include "model/serving/wire/reports.h"
 
 namespace odradek::kafka::serving {
 
@@ -20,6 +21,7 @@ struct RequestPayload : WirePayload {
     Origin origin;
     Admission admission;
     Authorizer authorizer;
+    Reports reports;
     RequestFrame frame;
     // Produce: the records of each partition, in request order. They are moved out of the frame.
     std::vector<ClientBatch> batches;

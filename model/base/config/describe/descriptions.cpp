@@ -27,10 +27,28 @@ bool is_defined_elsewhere(std::string_view name, KafkaVersion version)
            (name == "config.providers" && version < KafkaVersion{4, 2});
 }
 
+// The key that "listener.name.LISTENER.KEY" overrides; otherwise the name itself. Some keys also
+// have a SASL mechanism as a prefix. Source: DynamicBrokerConfig.brokerConfigSynonyms.
+std::string_view without_listener_prefix(std::string_view name)
+{
+    constexpr std::string_view prefix = "listener.name.";
+    std::size_t const end = name.find('.', prefix.size());
+    if (!name.starts_with(prefix) || end == std::string_view::npos)
+        return name;
+    for (std::string_view const key :
+         {"sasl.jaas.config", "sasl.login.callback.handler.class", "sasl.login.class",
+          "sasl.server.callback.handler.class", "connections.max.reauth.ms"})
+        if (name.ends_with(key))
+            return key;
+    return name.substr(end + 1);
+}
+
 // ConfigHelper.configSynonyms: entries that precede the key's own first entry are dropped.
 std::vector<ConfigSynonym> synonyms_of(ServerConfigs const& configs, std::string_view name)
 {
-    std::vector<std::string_view> const names = server_synonyms(name);
+    std::vector<std::string_view> names = server_synonyms(name);
+    if (std::string_view const general = without_listener_prefix(name); general != name)
+        names.push_back(general);
     std::vector<ConfigSynonym> synonyms;
     auto const add = [&](ConfigMap const& map, ConfigSource source) {
         for (std::string_view const synonym_name : names)
@@ -175,20 +193,24 @@ std::vector<DescribedConfig> describe_broker_configs(ServerConfigs const& server
     for (ConfigKey const& key : all_keys())
         if (find_server_key(key.name, server.version) == &key)
             names.insert(key.name);
-    for (ConfigMap const* const map : {&server.dynamic, &server.dynamic_defaults})
+    for (ConfigMap const* const map :
+         {&server.dynamic, &server.dynamic_defaults, &server.properties})
         for (auto const& [name, value] : *map)
             names.insert(name);
     std::vector<DescribedConfig> configs;
     for (std::string_view const name : names) {
-        ConfigKey const* const key = find_server_key(name, server.version);
-        if (key != nullptr && !is_public_key(*key, server.version))
+        ConfigKey const* const key = find_server_key(without_listener_prefix(name), server.version);
+        if (key != nullptr && !is_public_key(*key, server.version) &&
+            !server.properties.contains(name))
             continue;
         DescribedConfig config{std::string{name}, {}, synonyms_of(server, name)};
         if (!config.synonyms.empty())
             config.value = config.synonyms.front().value;
         else if (is_defined_elsewhere(name, server.version))
             continue;
-        configs.push_back(redacted_config(key, std::move(config)));
+        // Kafka does not know the types of the authorizer's keys, so it hides their values.
+        bool const is_untyped = name == "super.users" || name == "allow.everyone.if.no.acl.found";
+        configs.push_back(redacted_config(is_untyped ? nullptr : key, std::move(config)));
     }
     return configs;
 }

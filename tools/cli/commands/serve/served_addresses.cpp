@@ -61,8 +61,7 @@ void advertise_ports(std::vector<BrokerPort> const& ports, kafka::ExternalSetup&
     }
 }
 
-ControlJson describe_ports(std::vector<BrokerPort> const& ports,
-                           kafka::SecuritySpec const& security, ServedTls const& tls)
+ControlJson describe_ports(std::vector<BrokerPort> const& ports, ServedTls const& tls)
 {
     // Most users of several listeners want the one that needs the fewest client settings.
     BrokerPort const& main = *std::ranges::min_element(ports, {}, &BrokerPort::protocol);
@@ -73,7 +72,7 @@ ControlJson describe_ports(std::vector<BrokerPort> const& ports,
         std::string& bootstrap = clients[port.client_name];
         bootstrap +=
             (bootstrap.empty() ? "" : ",") + host_and_port(port.host, port.port_for_clients());
-        protocols[port.client_name] = tls.describe(security, port.protocol);
+        protocols[port.client_name] = tls.describe(port);
         if (port.client == main.client)
             brokers.push_back({{"id", port.broker.value},
                                {"host", port.host},

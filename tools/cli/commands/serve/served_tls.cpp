@@ -2,11 +2,13 @@
 
 #include <filesystem>
 
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "model/serving/security/sasl_session.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
+#include "tools/cli/serving/security/key_store.h"
 
 namespace odradek::cli {
 
@@ -16,9 +18,24 @@ ServedTls::ServedTls(kafka::Scenario const& scenario, std::vector<std::string> c
                      std::string directory)
     : directory_(std::move(directory))
 {
+    BrokerTls::Listeners listeners;
+    for (kafka::Workload const& workload : scenario.workloads) {
+        auto const* const client = std::get_if<kafka::ExternalWorkload>(&workload.is);
+        if (client == nullptr)
+            continue;
+        kafka::ListenerSpec const& listener = client->listener;
+        mechanisms_[workload.name] =
+            kafka::serving::sasl_listener_of(scenario.security, "", listener).mechanisms;
+        if (listener.tls)
+            listeners[workload.name] = *listener.tls;
+        // As in Kafka, a listener that is declared as SASL_SSL needs its own ssl.client.auth.
+        if (listener.protocol == kafka::SecurityProtocol::sasl_ssl &&
+            !listeners[workload.name].client_auth)
+            listeners[workload.name].client_auth = kafka::TlsSpec::ClientAuth::none;
+    }
     if (scenario.has_tls())
         tls_ = std::make_unique<BrokerTls>(scenario.security.tls.value_or(kafka::TlsSpec{}), hosts,
-                                           std::nullopt);
+                                           std::nullopt, listeners);
     if (!tls_ && !directory_.empty())
         throw usage_error("--tls-dir needs TLS", "add --tls");
     if (tls_)
@@ -42,12 +59,12 @@ void ServedTls::write_files() const
                "odradek serve replaces the certificates in this directory at every start.\n");
 }
 
-ControlJson ServedTls::describe(kafka::SecuritySpec const& spec,
-                                kafka::SecurityProtocol protocol) const
+ControlJson ServedTls::describe(BrokerPort const& port) const
 {
+    kafka::SecurityProtocol const protocol = port.protocol;
     ControlJson json{{"protocol", name_of(protocol)}};
     if (uses_sasl(protocol))
-        json["mechanisms"] = kafka::serving::enabled_mechanisms(spec);
+        json["mechanisms"] = mechanisms_.at(port.listener);
     if (!uses_tls(protocol))
         return json;
     json["caFile"] = directory_ + "/" + tls_ca_file;
@@ -55,6 +72,28 @@ ControlJson ServedTls::describe(kafka::SecuritySpec const& spec,
     if (tls_->has_client_certificates())
         json["clientCertificate"] = directory_ + "/" + tls_client_file;
     return json;
+}
+
+std::vector<std::string> convert_key_stores(std::vector<importer::KeyStore> const& stores,
+                                            SecurityArguments const& own,
+                                            std::optional<ScratchDirectory>& directory)
+{
+    std::vector<std::string> settings;
+    for (importer::KeyStore const& store : stores) {
+        if (!(store.is_trust_store ? own.ca : own.certificate).empty())
+            continue;
+        if (!directory)
+            directory.emplace("odradek-tls-");
+        char const* const field = store.is_trust_store ? "ca" : "certificate";
+        std::string const path =
+            fmt::format("{}/{}-{}.pem", directory->path(), store.workload, field);
+        write_file(path, store.is_trust_store
+                             ? trust_store_as_pem(store.name, store.bytes, store.password)
+                             : key_store_as_pem(store.name, store.bytes, store.password,
+                                                store.key_password));
+        settings.push_back(fmt::format("/workloads/{}/tls/{}={}", store.workload, field, path));
+    }
+    return settings;
 }
 
 }  // namespace odradek::cli

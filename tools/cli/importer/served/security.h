@@ -1,22 +1,33 @@
-// Derives a scenario's `security` section from a broker's settings, JAAS file and key stores.
+// Derives the security of each listener, and a scenario's `security` section, from the brokers'
+// settings, JAAS files and key stores.
 #pragma once
 
+#include <map>
+#include <string>
+#include <vector>
+
 #include "tools/cli/importer/output/element.h"
+#include "tools/cli/importer/served/key_store.h"
 #include "tools/cli/importer/served/listeners.h"
-#include "tools/cli/importer/served/served_import.h"
 
 namespace odradek::importer {
 
 inline constexpr char const* authorizer_key = "authorizer.class.name";
 
 struct ServedSecurity {
-    Element section;
-    std::optional<KeyStoreFile> key_store;
-    std::optional<KeyStoreFile> trust_store;
+    Element section{Element::object("security")};
+    std::map<std::string, std::vector<Element>> listener_fields{};  // By workload.
+    std::vector<KeyStore> key_stores{};
+
+    void add_listener_fields(Element& workload) const;
 };
 
-// `scripts` are the commands of all containers, which can create SCRAM users.
-ServedSecurity served_security(BrokerSource const& broker, ServedListeners const& listeners,
-                               std::string const& scripts, Ledger& ledger);
+std::string workload_of_listener(std::string const& kafka_name);
+
+// `scripts` are the commands of all containers, which can create SCRAM users. All brokers get the
+// security of the first one, and the ledger gets the differences of the others.
+ServedSecurity served_security(std::vector<BrokerSource> const& brokers,
+                               ServedListeners const& listeners, std::string const& scripts,
+                               Ledger& ledger);
 
 }  // namespace odradek::importer

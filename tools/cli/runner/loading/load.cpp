@@ -59,10 +59,17 @@ ScenarioText find_scenario(std::string const& file)
 }
 
 // Makes the paths absolute, so that a saved copy finds the files too.
-static void locate_tls_files(kafka::TlsSpec& tls, std::string const& scenario_file)
+static void locate_tls_files(kafka::Scenario& scenario, std::string const& scenario_file)
 {
+    std::vector<std::string*> paths;
+    if (auto& tls = scenario.security.tls)
+        paths = {&tls->certificate, &tls->key, &tls->ca};
+    for (kafka::Workload& workload : scenario.workloads)
+        if (auto* const client = std::get_if<kafka::ExternalWorkload>(&workload.is))
+            if (auto& tls = client->listener.tls)
+                paths.insert(paths.end(), {&tls->certificate, &tls->ca});
     std::error_code ignored;
-    for (std::string* const path : {&tls.certificate, &tls.key, &tls.ca})
+    for (std::string* const path : paths)
         if (auto const beside = std::filesystem::path(scenario_file).parent_path() / *path;
             !path->empty())
             *path = std::filesystem::absolute(exists(beside, ignored) ? beside.string() : *path);
@@ -81,8 +88,7 @@ kafka::ReadResult read_text(ScenarioText const& scenario, kafka::ReadOptions opt
     };
     kafka::ReadResult read = kafka::read_scenario(scenario.text, scenario.name, options);
     for (kafka::Scenario& variant : read.variants)
-        if (variant.security.tls)
-            locate_tls_files(*variant.security.tls, scenario.name);
+        locate_tls_files(variant, scenario.name);
     return read;
 }
 

@@ -20,8 +20,7 @@ struct BrokerPort {
     std::string host{};
     std::uint16_t advertised_port{0};  // 0: `port`.
     kafka::SecurityProtocol protocol{};
-    // As in Kafka, ssl.client.auth does not apply to a listener that is declared as SASL_SSL.
-    bool checks_certificates{true};
+    std::string listener{};  // The name of the client's workload.
 
     std::uint16_t port_for_clients() const { return advertised_port != 0 ? advertised_port : port; }
 };

@@ -8,6 +8,7 @@
 #include "model/cluster/situation.h"
 #include "model/serving/gateway/gateway.h"
 #include "model/serving/schemas/registry_server.h"
+#include "model/serving/wire/reports.h"
 
 namespace odradek::cli {
 
@@ -33,8 +34,7 @@ std::vector<BrokerPort> external_ports(kafka::Cluster const& cluster)
             ports.push_back({i, name, cluster.broker_id(cluster.brokers()[n]),
                              port_in(listener.ports), listener.host,
                              port_in(listener.advertised_ports),
-                             cluster.scenario().protocol_of(*external),
-                             listener.protocol != kafka::SecurityProtocol::sasl_ssl});
+                             cluster.scenario().protocol_of(*external), workload.name});
         }
     }
     return ports;
@@ -118,8 +118,7 @@ void RecordedCluster::send(kafka::ConnectionId connection, std::string frame)
 void RecordedCluster::report(kafka::ConnectionId connection, ExternalInput::Kind kind,
                              std::string text)
 {
-    // Only ACLs depend on the address.
-    if (kind != ExternalInput::Kind::peer_address || cluster_.scenario().security.has_authorizer)
+    if (kind != ExternalInput::Kind::peer_address || text != kafka::serving::default_client_address)
         submit({.kind = kind, .connection = connection, .bytes = std::move(text)});
 }
 

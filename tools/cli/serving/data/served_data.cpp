@@ -92,8 +92,10 @@ void compare_declared_topics(kafka::Scenario const& scenario, StateFile const& f
 }  // namespace
 
 ServedData::ServedData(RunArguments const& arguments, Sweep const& sweep, ServerLog& log)
-    : log_(log), cluster_id_(kafka::cluster_id_text(random_seed()))
+    : log_(log), cluster_id_(sweep.variants.front().scenario->cluster.id)
 {
+    if (cluster_id_.empty())
+        cluster_id_ = kafka::cluster_id_text(random_seed());
     DataPlan const plan = plan_data(arguments, sweep, 1);
     Variant const& run = sweep.variants.front();
     if (plan.backend == "memory")
@@ -145,6 +147,8 @@ void ServedData::open_state(kafka::Scenario const& scenario, StateFile::Access a
     initial_ = std::make_shared<kafka::restore::RestoredState>(std::make_shared<StateFile>(*file_),
                                                                scenario);
     compare_declared_topics(scenario, *file_, log_);
+    if (!scenario.cluster.id.empty() && scenario.cluster.id != initial_->cluster_id())
+        log_.warn("--data", "the cluster keeps its saved ID " + initial_->cluster_id());
 }
 
 sim::Storage* ServedData::begin_run(std::string const& run_folder)

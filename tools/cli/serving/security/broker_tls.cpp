@@ -19,64 +19,110 @@ static openssl::Owner<X509> shared_certificate(openssl::Owner<X509> const& certi
     return openssl::Owner<X509>{certificate.get()};
 }
 
+static void add_certificate(Certificates& list, openssl::Owner<X509> const& certificate)
+{
+    if (std::ranges::none_of(
+            list, [&](auto const& one) { return X509_cmp(one.get(), certificate.get()) == 0; }))
+        list.push_back(shared_certificate(certificate));
+}
+
+static int verify_as_java(X509_STORE_CTX* request, void* trust)
+{
+    std::vector<X509*> chain;
+    STACK_OF(X509) const* const sent = X509_STORE_CTX_get0_untrusted(request);
+    chain.push_back(X509_STORE_CTX_get0_cert(request));
+    for (int i = 1; i < sk_X509_num(sent); ++i)
+        chain.push_back(sk_X509_value(sent, i));
+    int const problem = static_cast<JavaTrust const*>(trust)->verify(chain);
+    X509_STORE_CTX_set_error(request, problem);
+    return problem == X509_V_OK ? 1 : 0;
+}
+
+static kafka::TlsSpec with_listener_settings(kafka::TlsSpec spec, kafka::ListenerTlsSpec const& own)
+{
+    if (!own.certificate.empty())
+        spec.certificate = spec.key = own.certificate;
+    if (!own.ca.empty())
+        spec.ca = own.ca;
+    spec.client_auth = own.client_auth.value_or(spec.client_auth);
+    return spec;
+}
+
 BrokerTls::BrokerTls(kafka::TlsSpec const& spec, std::vector<std::string> const& hosts,
-                     std::optional<std::uint64_t> seed)
+                     std::optional<std::uint64_t> seed, Listeners const& listeners)
     : library_(seed)
 {
-    if (!spec.ca.empty())
-        trusted_ = read_certificates(library_, spec.ca);
+    std::map<std::string, kafka::TlsSpec> specs{{"", spec}};
+    for (auto const& [name, own] : listeners)
+        specs[name] = with_listener_settings(spec, own);
     TlsIdentity const authority = generate_authority(library_);
     std::vector<std::string> names = hosts;
     names.insert(names.end(), {"localhost", "127.0.0.1", "::1"});
-    if (spec.certificate.empty())
-        identity_ = generate_identity(library_, authority, "Odradek broker", names);
-    else
-        identity_ = read_identity(library_, spec.certificate,
-                                  spec.key.empty() ? spec.certificate : spec.key);
-    if (!spec.certificate.empty() && spec.ca.empty())
-        trusted_.push_back(shared_certificate(identity_.chain.back()));
-    if (spec.client_auth != ClientAuth::none || !spec.clients.empty()) {
+    bool has_clients = !spec.clients.empty();
+    for (auto const& [name, own] : specs) {
+        Listener& listener = listeners_[name];
+        if (!own.ca.empty())
+            listener.trust.anchors = read_certificates(library_, own.ca);
+        listener.identity = own.certificate.empty()
+                                ? generate_identity(library_, authority, "Odradek broker", names)
+                                : read_identity(library_, own.certificate,
+                                                own.key.empty() ? own.certificate : own.key);
+        if (own.ca.empty() && !own.certificate.empty() && own.certificate == spec.certificate)
+            add_certificate(listener.trust.anchors, listener.identity.chain.back());
+        for (openssl::Owner<X509> const& certificate : listener.trust.anchors)
+            add_certificate(trusted_, certificate);
+        if (own.certificate != spec.certificate)
+            add_certificate(trusted_, listener.identity.chain.back());
+        // In virtual time, the date says nothing about the user's client certificates.
+        listener.trust.checks_dates = !seed;
+        has_clients = has_clients || own.client_auth != ClientAuth::none;
+    }
+    if (has_clients) {
         clients_.emplace("client", generate_identity(library_, authority, "client", {}));
         for (std::string const& name : spec.clients)
             clients_.emplace(name, generate_identity(library_, authority, name, {}));
     }
-    if (spec.certificate.empty() || !clients_.empty())
-        trusted_.push_back(shared_certificate(authority.chain[0]));
-    context_.reset(SSL_CTX_new_ex(library_.context(), nullptr, TLS_server_method()));
-    openssl::require(context_ != nullptr, "create a TLS context");
-    // Java still accepts SHA-1 signatures and short keys, so old test suites have them.
-    SSL_CTX_set_security_level(context(), 0);
-    if (SSL_CTX_use_certificate(context(), identity_.chain[0].get()) != 1 ||
-        SSL_CTX_use_PrivateKey(context(), identity_.key.get()) != 1)
-        throw UserError{ExitCode::io, spec.certificate, "cannot be used: " + openssl::take_error(),
-                        "use an RSA or EC key, or omit the certificate to generate one"};
-    // In virtual time, the date says nothing about the user's client certificates.
-    configure(spec.client_auth, !seed);
+    if (spec.certificate.empty() || has_clients)
+        add_certificate(trusted_, authority.chain[0]);
+    for (auto& [name, listener] : listeners_) {
+        add_certificate(listener.trust.anchors, authority.chain[0]);
+        configure(listener, specs.at(name));
+    }
 }
 
-void BrokerTls::configure(ClientAuth client_auth, bool checks_dates)
+void BrokerTls::configure(Listener& listener, kafka::TlsSpec const& spec)
 {
-    SSL_CTX* const tls = context();
-    for (std::size_t i = 1; i < identity_.chain.size(); ++i)
-        SSL_CTX_add1_chain_cert(tls, identity_.chain[i].get());
+    listener.context.reset(SSL_CTX_new_ex(library_.context(), nullptr, TLS_server_method()));
+    SSL_CTX* const tls = listener.context.get();
+    openssl::require(tls != nullptr, "create a TLS context");
+    // Java still accepts SHA-1 signatures and short keys, so old test suites have them.
+    SSL_CTX_set_security_level(tls, 0);
+    Certificates const& chain = listener.identity.chain;
+    if (SSL_CTX_use_certificate(tls, chain[0].get()) != 1 ||
+        SSL_CTX_use_PrivateKey(tls, listener.identity.key.get()) != 1)
+        throw UserError{ExitCode::io, spec.certificate, "cannot be used: " + openssl::take_error(),
+                        "use an RSA or EC key, or omit the certificate to generate one"};
+    for (std::size_t i = 1; i < chain.size(); ++i)
+        SSL_CTX_add1_chain_cert(tls, chain[i].get());
     SSL_CTX_set_min_proto_version(tls, TLS1_2_VERSION);
     SSL_CTX_set_mode(tls, SSL_MODE_RELEASE_BUFFERS | SSL_MODE_NO_AUTO_CHAIN);
     // Tickets and cached sessions contain the real time.
     SSL_CTX_set_options(tls, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION);
     SSL_CTX_set_num_tickets(tls, 0);
     SSL_CTX_set_session_cache_mode(tls, SSL_SESS_CACHE_OFF);
-    if (client_auth == ClientAuth::none)
+    if (spec.client_auth == ClientAuth::none)
         return;
-    for (openssl::Owner<X509> const& certificate : trusted_) {
-        X509_STORE_add_cert(SSL_CTX_get_cert_store(tls), certificate.get());
+    for (openssl::Owner<X509> const& certificate : listener.trust.anchors)
         SSL_CTX_add_client_CA(tls, certificate.get());
-    }
-    // As in Java, an intermediate CA can be trusted without its root.
-    X509_VERIFY_PARAM_set_flags(SSL_CTX_get0_param(tls),
-                                X509_V_FLAG_PARTIAL_CHAIN |
-                                    (checks_dates ? 0 : X509_V_FLAG_NO_CHECK_TIME));
-    int const required = client_auth == ClientAuth::required ? SSL_VERIFY_FAIL_IF_NO_PEER_CERT : 0;
+    SSL_CTX_set_cert_verify_callback(tls, verify_as_java, &listener.trust);
+    int const required =
+        spec.client_auth == ClientAuth::required ? SSL_VERIFY_FAIL_IF_NO_PEER_CERT : 0;
     SSL_CTX_set_verify(tls, SSL_VERIFY_PEER | required, nullptr);
+}
+
+SSL_CTX* BrokerTls::context(std::string const& listener) const
+{
+    return listeners_.at(listeners_.contains(listener) ? listener : "").context.get();
 }
 
 void BrokerTls::write_client_files(std::string const& directory) const
@@ -113,7 +159,7 @@ sim::Instant BrokerTls::valid_date(sim::Instant date) const
     };
     std::int64_t from = 0;
     std::int64_t until = latest_s;
-    for (openssl::Owner<X509> const& certificate : identity_.chain) {
+    for (openssl::Owner<X509> const& certificate : listeners_.at("").identity.chain) {
         from = std::max(from, seconds_of(X509_get0_notBefore(certificate.get())));
         until = std::min(until, seconds_of(X509_get0_notAfter(certificate.get())));
     }

@@ -1,4 +1,4 @@
-// The TLS settings and certificates that all simulated brokers share.
+// The TLS settings and certificates of the listeners. All simulated brokers have the same ones.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "model/scenario/security.h"
-#include "tools/cli/serving/security/certificates.h"
+#include "tools/cli/serving/security/java_trust.h"
 
 namespace odradek::cli {
 
@@ -19,11 +19,13 @@ inline constexpr char const* tls_client_file = "client.pem";
 
 class BrokerTls {
 public:
+    using Listeners = std::map<std::string, kafka::ListenerTlsSpec>;  // By workload.
+
     // A seed is only for virtual time: see openssl::Library. Throws a UserError for a bad file.
     BrokerTls(kafka::TlsSpec const& spec, std::vector<std::string> const& hosts,
-              std::optional<std::uint64_t> seed);
+              std::optional<std::uint64_t> seed, Listeners const& listeners = {});
 
-    SSL_CTX* context() const { return context_.get(); }
+    SSL_CTX* context(std::string const& listener) const;
     bool has_client_certificates() const { return !clients_.empty(); }
     // Writes the files that clients need. They include the private keys of generated clients.
     void write_client_files(std::string const& directory) const;
@@ -32,13 +34,18 @@ public:
     sim::Instant valid_date(sim::Instant date) const;
 
 private:
-    void configure(kafka::TlsSpec::ClientAuth client_auth, bool checks_dates);
+    struct Listener {
+        TlsIdentity identity;
+        JavaTrust trust;
+        openssl::Owner<SSL_CTX> context;
+    };
+
+    void configure(Listener& listener, kafka::TlsSpec const& spec);
 
     openssl::Library library_;
-    TlsIdentity identity_;
-    Certificates trusted_;
+    Certificates trusted_;  // By clients.
     std::map<std::string, TlsIdentity> clients_;
-    openssl::Owner<SSL_CTX> context_;
+    std::map<std::string, Listener> listeners_;  // The default has an empty name.
 };
 
 // Null if the cluster has no TLS.

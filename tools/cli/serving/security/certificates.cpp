@@ -167,8 +167,6 @@ std::string to_pem(TlsIdentity const& identity)
 
 std::string to_java_trust_store(Certificates const& certificates)
 {
-    // Java trusts only the certificates that have this attribute.
-    constexpr char const* trusted_key_usage = "2.16.840.1.113894.746875.1.1";
     auto const* const any_usage =
         reinterpret_cast<unsigned char const*>(OBJ_nid2obj(NID_anyExtendedKeyUsage));
     STACK_OF(PKCS12_SAFEBAG)* bags = nullptr;
@@ -176,9 +174,10 @@ std::string to_java_trust_store(Certificates const& certificates)
     bool is_built = true;
     for (std::size_t i = 0; i < certificates.size(); ++i) {
         PKCS12_SAFEBAG* const bag = PKCS12_add_cert(&bags, certificates[i].get());
-        is_built = is_built && bag != nullptr &&
-                   PKCS12_add_friendlyname_asc(bag, fmt::format("ca-{}", i).c_str(), -1) == 1 &&
-                   PKCS12_add1_attr_by_txt(bag, trusted_key_usage, V_ASN1_OBJECT, any_usage, -1);
+        is_built =
+            is_built && bag != nullptr &&
+            PKCS12_add_friendlyname_asc(bag, fmt::format("ca-{}", i).c_str(), -1) == 1 &&
+            PKCS12_add1_attr_by_txt(bag, java_trusted_key_usage, V_ASN1_OBJECT, any_usage, -1);
     }
     is_built = is_built && PKCS12_add_safe(&safes, bags, -1, 0, nullptr) == 1;
     PKCS12* const store = is_built ? PKCS12_add_safes(safes, 0) : nullptr;

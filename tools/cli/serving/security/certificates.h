@@ -10,6 +10,9 @@ namespace odradek::cli {
 
 using Certificates = std::vector<openssl::Owner<X509>>;
 
+// In PKCS #12, Java trusts the certificates that have this attribute.
+inline constexpr char const* java_trusted_key_usage = "2.16.840.1.113894.746875.1.1";
+
 struct TlsIdentity {
     Certificates chain;  // Its own certificate comes first.
     openssl::Owner<EVP_PKEY> key;

@@ -1,14 +1,18 @@
 #include "tools/cli/serving/security/key_store.h"
 
+#include <algorithm>
+#include <optional>
+
 #include <openssl/evp.h>
+#include <openssl/pem.h>
 #include <openssl/pkcs12.h>
 #include <openssl/provider.h>
 #include <openssl/sha.h>
 
 #include "model/base/record_bytes/big_endian.h"
 #include "model/base/record_bytes/byte_reader.h"
+#include "model/base/text/encodings.h"
 #include "tools/cli/host/user_error.h"
-#include "tools/cli/host/whole_file.h"
 #include "tools/cli/serving/security/certificates.h"
 
 namespace odradek::cli {
@@ -60,7 +64,17 @@ openssl::Owner<EVP_PKEY> decrypt_jks_key(std::string_view entry, std::string con
         data.ends_with(sha1_of(wide + key)) ? from_der(d2i_AutoPrivateKey, key) : nullptr};
 }
 
-std::optional<TlsIdentity> read_jks(std::string_view bytes, std::string const& key_password)
+struct KeyStoreContents {
+    TlsIdentity identity;  // Its key is null if there is none, or if the password is wrong.
+    Certificates trusted;
+};
+
+openssl::Owner<X509> copied_certificate(openssl::Owner<X509> const& certificate)
+{
+    return openssl::Owner<X509>{X509_dup(certificate.get())};
+}
+
+std::optional<KeyStoreContents> read_jks(std::string_view bytes, std::string const& key_password)
 {
     constexpr std::int32_t key_entry = 1;
     kafka::ByteReader in(bytes);
@@ -68,27 +82,52 @@ std::optional<TlsIdentity> read_jks(std::string_view bytes, std::string const& k
         return in.take(static_cast<std::uint64_t>(size), "an entry");
     };
     in.i64();  // The magic number and the version.
-    TlsIdentity trusted;
+    KeyStoreContents contents;
     for (std::int32_t entries = in.i32(); entries > 0 && in.good(); --entries) {
         bool const is_key = in.i32() == key_entry;
         take(in.i16());  // The alias.
         in.i64();        // The time.
-        TlsIdentity identity;
+        TlsIdentity entry;
         if (is_key)
-            identity.key = decrypt_jks_key(take(in.i32()), key_password);
-        Certificates& chain = is_key ? identity.chain : trusted.chain;
+            entry.key = decrypt_jks_key(take(in.i32()), key_password);
         for (std::int32_t left = is_key ? in.i32() : 1; left > 0; --left) {
             take(in.i16());  // "X.509"
-            if (!chain.emplace_back(from_der(d2i_X509, take(in.i32()))))
+            if (!entry.chain.emplace_back(from_der(d2i_X509, take(in.i32()))))
                 return std::nullopt;
         }
-        if (is_key)
-            return identity.key ? std::optional{std::move(identity)} : std::nullopt;
+        if (!entry.chain.empty())
+            contents.trusted.push_back(copied_certificate(entry.chain.front()));
+        if (entry.key && !contents.identity.key)
+            contents.identity = std::move(entry);
     }
-    return trusted;
+    return contents;
 }
 
-std::optional<TlsIdentity> read_pkcs12(std::string_view bytes, std::string const& password)
+// Java ignores a certificate that has neither its own attribute nor a key.
+void add_trusted_bags(PKCS12 const& store, std::string const& password, Certificates& trusted)
+{
+    std::unique_ptr<ASN1_OBJECT, void (*)(ASN1_OBJECT*)> const usage(
+        OBJ_txt2obj(java_trusted_key_usage, 1), ASN1_OBJECT_free);
+    STACK_OF(PKCS7)* const safes = PKCS12_unpack_authsafes(&store);
+    for (int i = 0; i < sk_PKCS7_num(safes); ++i) {
+        PKCS7* const safe = sk_PKCS7_value(safes, i);
+        STACK_OF(PKCS12_SAFEBAG)* const bags =
+            PKCS7_type_is_data(safe) ? PKCS12_unpack_p7data(safe)
+                                     : PKCS12_unpack_p7encdata(safe, password.c_str(), -1);
+        for (int n = 0; n < sk_PKCS12_SAFEBAG_num(bags); ++n) {
+            PKCS12_SAFEBAG const* const bag = sk_PKCS12_SAFEBAG_value(bags, n);
+            openssl::Owner<X509> certificate{PKCS12_SAFEBAG_get1_cert(bag)};
+            if (certificate &&
+                (PKCS12_SAFEBAG_get0_attr(bag, NID_localKeyID) != nullptr ||
+                 X509at_get_attr_by_OBJ(PKCS12_SAFEBAG_get0_attrs(bag), usage.get(), -1) >= 0))
+                trusted.push_back(std::move(certificate));
+        }
+        sk_PKCS12_SAFEBAG_pop_free(bags, PKCS12_SAFEBAG_free);
+    }
+    sk_PKCS7_pop_free(safes, PKCS7_free);
+}
+
+std::optional<KeyStoreContents> read_pkcs12(std::string_view bytes, std::string const& password)
 {
     // Before Java 12, keytool encrypted certificates with RC2.
     std::unique_ptr<OSSL_PROVIDER, int (*)(OSSL_PROVIDER*)> const legacy(
@@ -100,34 +139,87 @@ std::optional<TlsIdentity> read_pkcs12(std::string_view bytes, std::string const
     STACK_OF(X509)* others = nullptr;
     if (!store || PKCS12_parse(store.get(), password.c_str(), &key, &own, &others) != 1)
         return std::nullopt;
-    TlsIdentity identity{{}, openssl::Owner<EVP_PKEY>{key}};
+    KeyStoreContents contents{{{}, openssl::Owner<EVP_PKEY>{key}}, {}};
     if (own != nullptr)
-        identity.chain.emplace_back(own);
+        contents.identity.chain.emplace_back(own);
     while (X509* const certificate = sk_X509_shift(others)) {
         openssl::Owner<X509> owner{certificate};
         if (own == nullptr || X509_cmp(own, certificate) != 0)
-            identity.chain.push_back(std::move(owner));
+            contents.identity.chain.push_back(std::move(owner));
     }
     sk_X509_free(others);
-    return identity;
+    add_trusted_bags(*store, password, contents.trusted);
+    return contents;
+}
+
+// As in Kafka, the lines of a block may be joined by any white space, or by none.
+std::optional<KeyStoreContents> read_pem(std::string_view text, std::string const& key_password)
+{
+    constexpr std::string_view begin = "-----BEGIN ";
+    constexpr std::string_view dashes = "-----";
+    KeyStoreContents contents;
+    for (std::size_t at = text.find(begin); at < text.size(); at = text.find(begin)) {
+        text.remove_prefix(at + begin.size());
+        std::string_view const label = text.substr(0, text.find(dashes));
+        text.remove_prefix(std::min(label.size() + dashes.size(), text.size()));
+        std::string encoded{text.substr(0, text.find(dashes))};
+        std::erase_if(encoded, [](char c) { return c <= ' '; });
+        std::string const der = kafka::base64_decoded(encoded).value_or("");
+        if (label == "CERTIFICATE") {
+            if (!contents.identity.chain.emplace_back(from_der(d2i_X509, der)))
+                return std::nullopt;
+            contents.trusted.push_back(copied_certificate(contents.identity.chain.back()));
+        } else if (label == "ENCRYPTED PRIVATE KEY") {
+            openssl::Owner<BIO> const in = openssl::memory_bio();
+            BIO_write(in.get(), der.data(), static_cast<int>(der.size()));
+            std::string password = key_password;
+            contents.identity.key.reset(
+                d2i_PKCS8PrivateKey_bio(in.get(), nullptr, nullptr, password.data()));
+        } else if (label.ends_with("PRIVATE KEY")) {
+            contents.identity.key.reset(from_der(d2i_AutoPrivateKey, der));
+        }
+    }
+    return contents;
+}
+
+KeyStoreContents read_key_store(std::string const& name, std::string const& bytes,
+                                std::string const& password, std::string const& key_password)
+{
+    auto contents = bytes.starts_with("\xfe\xed\xfe\xed")           ? read_jks(bytes, key_password)
+                    : bytes.find("-----BEGIN") != std::string::npos ? read_pem(bytes, key_password)
+                                                                    : read_pkcs12(bytes, password);
+    openssl::take_error();
+    if (!contents)
+        throw UserError{ExitCode::io, name, "cannot be read as a JKS, PKCS #12 or PEM key store",
+                        key_store_remedy};
+    return std::move(*contents);
 }
 
 }  // namespace
 
-std::string key_store_as_pem(std::string const& path, std::string const& password,
-                             std::string const& key_password)
+std::string key_store_as_pem(std::string const& name, std::string const& bytes,
+                             std::string const& password, std::string const& key_password)
 {
-    std::string bytes = read_file(path);
-    if (bytes.find("-----BEGIN") != std::string::npos)
-        return bytes;
-    auto const identity = bytes.starts_with("\xfe\xed\xfe\xed")
-                              ? read_jks(bytes, key_password.empty() ? password : key_password)
-                              : read_pkcs12(bytes, password);
+    TlsIdentity const identity =
+        read_key_store(name, bytes, password, key_password.empty() ? password : key_password)
+            .identity;
+    bool const matches = identity.key && !identity.chain.empty() &&
+                         X509_check_private_key(identity.chain[0].get(), identity.key.get()) == 1;
     openssl::take_error();
-    if (!identity || identity->chain.empty())
-        throw UserError{ExitCode::io, path, "cannot be read as a JKS or PKCS #12 key store",
+    if (!matches)
+        throw UserError{ExitCode::io, name, "has no readable private key with its certificate",
                         key_store_remedy};
-    return identity->key ? to_pem(*identity) : to_pem(identity->chain);
+    return to_pem(identity);
+}
+
+std::string trust_store_as_pem(std::string const& name, std::string const& bytes,
+                               std::string const& password)
+{
+    Certificates const trusted = read_key_store(name, bytes, password, password).trusted;
+    if (trusted.empty())
+        throw UserError{ExitCode::io, name, "has no certificate that Java would trust",
+                        "add the CA with `keytool -importcert`, or pass a PEM file with --tls-ca"};
+    return to_pem(trusted);
 }
 
 }  // namespace odradek::cli

@@ -5,9 +5,14 @@
 
 namespace odradek::cli {
 
-// Reads a JKS, PKCS #12 or PEM file, and returns its first private key with that key's certificate
-// chain. If it has no key, it returns all of its certificates. Throws a UserError (74).
-std::string key_store_as_pem(std::string const& path, std::string const& password,
-                             std::string const& key_password);
+// `bytes` are a JKS or PKCS #12 store, or PEM text. Both functions throw a UserError (74) that
+// begins with `name`.
+
+// The store's first private key, with that key's certificate chain.
+std::string key_store_as_pem(std::string const& name, std::string const& bytes,
+                             std::string const& password, std::string const& key_password);
+// The certificates that Java trusts: the trusted entries, and the first one of each key's chain.
+std::string trust_store_as_pem(std::string const& name, std::string const& bytes,
+                               std::string const& password);
 
 }  // namespace odradek::cli

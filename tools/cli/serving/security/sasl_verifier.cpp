@@ -57,7 +57,8 @@ serving::SaslStep other_authorization_id()
                           "different from username");
 }
 
-serving::SaslStep verify_plain(serving::SecurityState const& state, std::string_view token)
+serving::SaslStep verify_plain(serving::SecurityState const& state, std::string const& listener,
+                               std::string_view token)
 {
     constexpr char const* invalid = "Authentication failed: Invalid username or password";
     auto const parts = split_sasl_token(token, '\0', 5);
@@ -68,7 +69,9 @@ serving::SaslStep verify_plain(serving::SecurityState const& state, std::string_
     if (user.empty() || parts[2].empty())
         return malformed_sasl(fmt::format("Authentication failed: {} not specified",
                                           user.empty() ? "username" : "password"));
-    auto const known = state.credentials.find({user, SaslMechanism::plain});
+    auto known = state.credentials.find({user, SaslMechanism::plain});
+    if (known == state.credentials.end())
+        known = state.credentials.find({user, SaslMechanism::plain, listener});
     if (known == state.credentials.end())
         return unknown_sasl_user(user, invalid);
     if (!is_password_of(known->second, parts[2]))
@@ -169,7 +172,7 @@ SaslVerifier::Step SaslVerifier::verify(kafka::ExternalGateway const& gateway,
         return malformed_sasl();
     Credentials const& state = *serving::security_state_of(gateway);
     if (session->mechanism() == SaslMechanism::plain)
-        return verify_plain(state, token);
+        return verify_plain(state, session->listener(), token);
     if (auto const exchange = exchanges_.extract(connection))
         return finish_scram(exchange.mapped(), session->mechanism(), token);
     std::erase_if(exchanges_, [&](auto const& entry) {

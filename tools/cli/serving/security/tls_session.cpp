@@ -11,14 +11,13 @@
 
 namespace odradek::cli {
 
-TlsSession::TlsSession(BrokerTls const& tls) : ssl_(SSL_new(tls.context()))
+TlsSession::TlsSession(BrokerTls const& tls, std::string const& listener)
+    : ssl_(SSL_new(tls.context(listener)))
 {
     openssl::require(ssl_ != nullptr, "create a TLS session");
     SSL_set_bio(ssl_.get(), openssl::memory_bio().release(), openssl::memory_bio().release());
     SSL_set_accept_state(ssl_.get());
 }
-
-void TlsSession::skip_client_certificate() { SSL_set_verify(ssl_.get(), SSL_VERIFY_NONE, nullptr); }
 
 std::string TlsSession::decrypt(std::string_view bytes)
 {

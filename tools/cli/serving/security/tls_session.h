@@ -13,9 +13,8 @@ class BrokerTls;
 
 class TlsSession {
 public:
-    explicit TlsSession(BrokerTls const& tls);
+    TlsSession(BrokerTls const& tls, std::string const& listener);
 
-    void skip_client_certificate();  // Call it before the handshake.
     // Returns the plaintext that these bytes complete.
     std::string decrypt(std::string_view bytes);
     void encrypt(std::string_view plaintext);

@@ -47,10 +47,8 @@ ClientConnection::ClientConnection(Table& table, tcp::socket socket, kafka::Conn
       close_timer_(socket_.get_executor()),
       id_(id),
       stream_(*table.cluster, id, table.max_frame_bytes,
-              uses_tls(port.protocol) ? table.tls : nullptr)
+              uses_tls(port.protocol) ? table.tls : nullptr, port.listener)
 {
-    if (!port.checks_certificates)
-        stream_.skip_client_certificate();
     error_code ignored;  // The first read reports a connection that has already failed.
     socket_.set_option(tcp::no_delay(true), ignored);
     socket_.set_option(tcp::socket::keep_alive(true), ignored);

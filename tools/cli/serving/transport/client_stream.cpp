@@ -9,11 +9,12 @@ using kafka::ExternalInput;
 constexpr char tls_handshake_byte = '\x16';
 
 ClientStream::ClientStream(ClientEndpoint& cluster, kafka::ConnectionId id,
-                           std::uint64_t max_frame_bytes, BrokerTls const* tls)
+                           std::uint64_t max_frame_bytes, BrokerTls const* tls,
+                           std::string const& listener)
     : cluster_(cluster),
       id_(id),
       frames_(max_frame_bytes),
-      tls_(tls != nullptr ? std::make_unique<TlsSession>(*tls) : nullptr)
+      tls_(tls != nullptr ? std::make_unique<TlsSession>(*tls, listener) : nullptr)
 {
 }
 

@@ -18,9 +18,7 @@ class ClientStream {
 public:
     // The stream reports the client's certificate and a wrong security protocol to `cluster`.
     ClientStream(ClientEndpoint& cluster, kafka::ConnectionId id, std::uint64_t max_frame_bytes,
-                 BrokerTls const* tls);
-
-    void skip_client_certificate() { tls_->skip_client_certificate(); }
+                 BrokerTls const* tls, std::string const& listener = {});
 
     // Space for the next read. It stays valid until the next call of this function.
     std::span<char> prepare();

@@ -36,7 +36,8 @@ static std::size_t reserve_descriptors(std::size_t connections, std::size_t port
 struct TcpTransport::State {
     ClientConnection::Table connections;
     std::vector<BrokerPort> ports;
-    std::deque<BrokerListener> listeners{};  // In the order of `ports`.
+    std::deque<BrokerListener> listeners{};
+    std::vector<kafka::BrokerId> owners{};  // Of `listeners`.
     std::size_t max_connections{0};
     char const* limit_name{""};
 
@@ -55,6 +56,15 @@ struct TcpTransport::State {
         connection->forward_requests();
     }
 
+    void listen(EventLoop& loop, boost::asio::ip::address const& address, BrokerPort& port)
+    {
+        listeners.emplace_back(
+            loop.context(), tcp::endpoint{address, port.port}, connections.log,
+            [this, &port](tcp::socket socket) { accept(port, std::move(socket)); });
+        owners.push_back(port.broker);
+        port.port = listeners.back().port();
+    }
+
     std::shared_ptr<ClientConnection> find(kafka::ConnectionId id) const
     {
         auto const found = connections.open.find(id);
@@ -66,7 +76,14 @@ TcpTransport::TcpTransport(EventLoop& loop, TransportSettings const& settings,
                            std::vector<BrokerPort> ports, BrokerTls const* tls, ServerLog& log)
     : state_(new State{{log, settings.max_frame_bytes, tls}, std::move(ports)})
 {
-    std::size_t const count = state_->ports.size();
+    auto const address = boost::asio::ip::make_address(settings.address);
+    // Some clients try only the first address of "localhost", which can be ::1.
+    auto const needs_ipv6 = [&](BrokerPort const& port) {
+        return port.host == "localhost" && address == boost::asio::ip::address_v4::loopback();
+    };
+    std::size_t const count =
+        state_->ports.size() +
+        static_cast<std::size_t>(std::ranges::count_if(state_->ports, needs_ipv6));
     auto const unnamed = std::ranges::count(state_->ports, 0, &BrokerPort::port);
     if (settings.first_port + unnamed > UINT16_MAX + 1)
         throw usage_error(fmt::format("--port: {} ports starting at {} would exceed 65535", unnamed,
@@ -76,15 +93,17 @@ TcpTransport::TcpTransport(EventLoop& loop, TransportSettings const& settings,
     state_->limit_name = state_->max_connections < settings.max_connections
                              ? "the hard limit on open files (`ulimit -Hn`)"
                              : "--max-connections";
-    auto const address = boost::asio::ip::make_address(settings.address);
     std::uint16_t next = settings.first_port;
     for (BrokerPort& port : state_->ports) {
         if (port.port == 0 && next != 0)
             port.port = next++;
-        state_->listeners.emplace_back(
-            loop.context(), tcp::endpoint{address, port.port}, log,
-            [this, &port](tcp::socket socket) { state_->accept(port, std::move(socket)); });
-        port.port = state_->listeners.back().port();
+        state_->listen(loop, address, port);
+        try {
+            if (needs_ipv6(port))
+                state_->listen(loop, boost::asio::ip::address_v6::loopback(), port);
+        } catch (UserError const&) {  // The machine may lack IPv6. IPv4 is served in any case.
+            continue;
+        }
     }
 }
 
@@ -105,8 +124,8 @@ void TcpTransport::flush()
     for (kafka::ConnectionId const id : std::exchange(state_->connections.blocked, {}))
         if (auto const connection = state_->find(id))
             connection->forward_requests();
-    for (std::size_t i = 0; i < state_->ports.size(); ++i)
-        state_->listeners[i].set_listening(cluster.is_listening(state_->ports[i].broker));
+    for (std::size_t i = 0; i < state_->listeners.size(); ++i)
+        state_->listeners[i].set_listening(cluster.is_listening(state_->owners[i]));
     std::vector<std::shared_ptr<ClientConnection>> changed;
     for (kafka::ExternalOutput const& output : cluster.take_outputs()) {
         if (auto connection = state_->find(output.connection)) {

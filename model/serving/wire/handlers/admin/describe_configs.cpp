@@ -41,7 +41,8 @@ struct ConfigDescriber {
     Call const& call;
     std::map<std::string, ConfigMap> const& stored;  // The topics that were read from ZooKeeper.
     bool include_synonyms;
-    ServerConfigs server{local_server_configs(call)};
+    ServerConfigs server{
+        call.payload().reports.complete(call.broker(), local_server_configs(call))};
     std::size_t described{0};
 
     void describe(Resource const& resource, Result& result)
@@ -123,8 +124,8 @@ private:
         Entry entry;
         entry.name = config.name;
         entry.value = config.value;
-        entry.read_only =
-            is_broker && (config.key == nullptr || !config.key->dynamic.has(server.version));
+        entry.read_only = is_broker && (config.key == nullptr || config.key->name != config.name ||
+                                        !config.key->dynamic.has(server.version));
         if (is_broker && server.version <= KafkaVersion{4, 1})  // Not in AllDynamicConfigs.
             for (char const* const quota : dynamic_only_keys)
                 entry.read_only = entry.read_only || config.name == quota;

@@ -9,6 +9,7 @@
 #include "model/base/protocol/client_quota_entity.h"
 #include "model/base/protocol/stored_resources.h"
 #include "model/kafka/broker/broker.h"
+#include "model/kafka/coordinator/internal_topic.h"
 #include "model/serving/wire/handlers/admin/config_changes.h"
 #include "model/serving/wire/handlers/admin/quota_values.h"
 
@@ -76,6 +77,16 @@ QuotaNames quota_names_of(std::string const& resource)
     if (resource.starts_with(ip_quota_prefix))
         add("ip", resource.substr(ip_quota_prefix.size()));
     return names;
+}
+
+// Kafka copies the changed values from a HashMap with 16 buckets into one that grows to fit them,
+// and suites compare the resulting order. Values that were set one by one can have another.
+std::pair<std::uint32_t, std::uint32_t> place_of_quota_value(std::string const& key,
+                                                             std::size_t count)
+{
+    auto hash = static_cast<std::uint32_t>(java_hash(key));
+    hash ^= hash >> 16U;
+    return {hash % (count <= 3 ? 4U : 8U), hash % 16U};
 }
 
 bool matches_quota_filter(QuotaNames const& names, DescribeClientQuotasRequest const& filter)
@@ -178,6 +189,9 @@ void handle(Call& call, DescribeClientQuotasRequest const& request)
             entry.entity.push_back({type, name});
         for (auto const& [key, value] : quotas)
             entry.values.push_back({key, quota_from_text(value)});
+        std::ranges::sort(entry.values, {}, [&](auto const& value) {
+            return place_of_quota_value(value.key, quotas.size());
+        });
     }
     call.respond(std::move(response));
 }

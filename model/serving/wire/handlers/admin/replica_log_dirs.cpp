@@ -2,7 +2,6 @@
 #include <map>
 #include <utility>
 
-#include "model/base/config/log_dir_path.h"
 #include "model/base/messages/alter_replica_log_dirs.h"
 #include "model/kafka/broker/broker.h"
 #include "model/serving/wire/handlers/groups/group_call.h"
@@ -28,7 +27,7 @@ void handle(Call& call, AlterReplicaLogDirsRequest const& request)
     for (auto const& [partition, path] : paths) {
         std::string const topic(partition.first);
         moves.replicas.push_back(
-            {topic, partition.second, log_dir_of_path(call.broker().id(), path)});
+            {topic, partition.second, call.payload().reports.log_dir_at(call.broker(), path)});
         if (response.results.empty() || response.results.back().topic_name != topic)
             response.results.push_back({topic});
         response.results.back().partitions.push_back({partition.second});

@@ -62,7 +62,8 @@ DescribeGroupsResponse::DescribedGroup describe_on_wire(Call const& call,
     bool const stable = result.state == GroupState::stable;
     for (DescribedMember const& member : result.members) {
         group.members.push_back({member.member_id, groups::null_if_empty(member.instance_id),
-                                 member.client_id, member.host});
+                                 member.client_id,
+                                 call.payload().reports.member_host(member.member_id)});
         if (stable)
             group.members.back().member_metadata.data = groups::encode_subscription(
                 call.image(), result.protocol, member.subscription.value);
@@ -94,7 +95,7 @@ describe_on_wire(Call const& call, kafka::ConsumerGroupDescribeResponse const& r
              .rack_id = groups::null_if_empty(member.rack),
              .member_epoch = member.member_epoch,
              .client_id = member.client_id,
-             .client_host = member.host,
+             .client_host = call.payload().reports.member_host(member.member_id),
              .subscribed_topic_names = member.topics,
              .subscribed_topic_regex = member.topic_regex,
              .assignment = groups::named_assignment<WireAssignment>(call, member.assignment),

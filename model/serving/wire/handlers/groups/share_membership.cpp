@@ -56,10 +56,11 @@ void describe_share_group(Call const& call, ShareGroupAdminResponse const& resul
     group.assignment_epoch = result.description->assignment_epoch;
     group.assignor_name = result.description->assignor;
     for (DescribedConsumer const& member : result.description->members)
-        group.members.push_back({member.member_id, groups::null_if_empty(member.rack),
-                                 member.member_epoch, member.client_id, member.host, member.topics,
-                                 groups::named_assignment<ShareGroupDescribeResponse::Assignment>(
-                                     call, member.assignment)});
+        group.members.push_back(
+            {member.member_id, groups::null_if_empty(member.rack), member.member_epoch,
+             member.client_id, call.payload().reports.member_host(member.member_id), member.topics,
+             groups::named_assignment<ShareGroupDescribeResponse::Assignment>(call,
+                                                                              member.assignment)});
     groups::hide_assigned_topics(call, group);
 }
 

@@ -4,8 +4,6 @@
 #include <set>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "model/kafka/broker/broker.h"
 #include "model/kafka/controller/topics.h"
 #include "model/kafka/replica/partition.h"
@@ -47,8 +45,7 @@ log_dir_result(Call const& call, DescribedLogDir const& directory,
                std::optional<std::set<TopicPartition>> const& wanted)
 {
     DescribeLogDirsResponse::DescribeLogDirsResult result{
-        directory.error, fmt::format("/sim/broker-{}{}{}", call.broker().id().value,
-                                     directory.log_dir.empty() ? "" : "/", directory.log_dir)};
+        directory.error, call.payload().reports.log_dir_path(call.broker(), directory.log_dir)};
     if (directory.error != Error::none)
         return result;
     for (DescribedReplica const& replica : directory.replicas) {

@@ -5,8 +5,8 @@ namespace odradek::kafka::serving {
 
 void handle(Call& call, SaslHandshakeRequest const&)
 {
-    call.respond(SaslHandshakeResponse{call.payload().admission.error,
-                                       enabled_mechanisms(call.security().spec)});
+    Admission const& outcome = call.payload().admission;
+    call.respond(SaslHandshakeResponse{outcome.error, outcome.mechanisms});
 }
 
 void handle(Call& call, SaslAuthenticateRequest const&)

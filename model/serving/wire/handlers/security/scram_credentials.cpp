@@ -55,8 +55,8 @@ void handle(Call& call, DescribeUserScramCredentialsRequest const& request)
             ++mentions[user.name];
     else
         for (auto const& [key, credential] : credentials)
-            if (key.second != SaslMechanism::plain)
-                mentions[key.first] = 1;
+            if (key.mechanism != SaslMechanism::plain)
+                mentions[key.user] = 1;
     DescribeUserScramCredentialsResponse response;
     for (auto const& [user, count] : mentions) {
         auto& result = response.results.emplace_back();
