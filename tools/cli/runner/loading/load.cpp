@@ -140,9 +140,10 @@ static void locate_program_files(kafka::ReadResult& read, std::string const& fil
 {
     std::error_code ignored;
     auto const locate = [&](std::string& path, std::string const& declaring_file) {
-        if (auto const beside = std::filesystem::path(declaring_file).parent_path() / path;
-            !path.empty() && exists(beside, ignored))
-            path = beside.string();
+        auto const folder = std::filesystem::path(declaring_file).parent_path();
+        std::string const name = path.ends_with(":raw") ? path.substr(0, path.rfind(':')) : path;
+        if (!path.empty() && exists(folder / name, ignored))
+            path = (folder / path).string();
     };
     for (kafka::Scenario& scenario : read.variants) {
         for (std::string& path : scenario.application.env_files)

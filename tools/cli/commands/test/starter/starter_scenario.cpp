@@ -72,7 +72,8 @@ importer::Words program_option_words(std::string const& command)
 
 ScenarioDraft read_starter_system(SweepArguments const& arguments, StarterArguments const& starter)
 {
-    importer::ComposeSelection selection{arguments.files, starter.profiles, starter.omitted, {}};
+    importer::ComposeSelection selection{
+        {arguments.files, starter.profiles, starter.env_files}, starter.omitted, {}};
     for (std::string const& program : starter.programs) {
         auto const [name, command] = split_named_value(program, "--program NAME=COMMAND");
         selection.commands[name] = program_option_words(command);
@@ -288,6 +289,8 @@ void add_starter_options(Options& options, StarterArguments& starter)
                        "Leave out this Compose service. May be repeated.");
     options.json_value("--profile", starter.profiles, "NAME",
                        "Enable this Compose profile. May be repeated.");
+    options.json_value("--env-file", starter.env_files, "FILE",
+                       "Take Compose's variables from this file instead of .env. May be repeated.");
 }
 
 bool selects_starter(SweepArguments const& arguments, StarterArguments const& starter)
@@ -300,11 +303,13 @@ bool selects_starter(SweepArguments const& arguments, StarterArguments const& st
                    return file.ends_with(".yaml") || file.ends_with(".yml");
                }));
     if (!is_selected && starter != StarterArguments{})
-        throw usage_error("--request, --login, --record, --program, --without and --profile only "
-                          "write a new scenario",
+        throw usage_error("--request, --login, --record, --program, --without, --profile and "
+                          "--env-file only write a new scenario",
                           "use them with a Compose file or `-- COMMAND`, and without a scenario");
-    if (arguments.files.empty() && (!starter.omitted.empty() || !starter.profiles.empty()))
-        throw usage_error("--without and --profile need a Compose file", "name it after `test`");
+    if (arguments.files.empty() &&
+        (!starter.omitted.empty() || !starter.profiles.empty() || !starter.env_files.empty()))
+        throw usage_error("--without, --profile and --env-file need a Compose file",
+                          "name it after `test`");
     return is_selected;
 }
 

@@ -15,6 +15,7 @@ struct StarterArguments {
     std::vector<std::string> programs;  // "NAME=COMMAND"
     std::vector<std::string> omitted;
     std::vector<std::string> profiles;
+    std::vector<std::string> env_files;
 
     bool operator==(StarterArguments const&) const = default;
 };
