@@ -32,12 +32,12 @@ std::vector<OptionGroup> group_options(VerbInfo const& command)
         return {{"", command.options}};
     std::vector<std::pair<std::string_view, OptionNames>> headings{
         {"Common", common},
-        {"Starter", {"--login", "--record", "--program", "--without", "--profile"}},
+        {"Starter", {"--login", "--record", "--program", "--without", "--profile", "--env-file"}},
         {"Error path", {"--only", "--accept"}},
         {"Assessment", {"--strict", "--no-remedies", "--no-scaling"}},
         {"Import",
          {"--var", "--profile", "--client-library", "--chart-version", "--command-config",
-          "--timeout", "--sample-interval", "--import-report"}},
+          "--timeout", "--sample-interval", "--import-report", "--env-file", "--service"}},
         {"Cluster",
          {"--brokers", "--racks", "--topics", "--rf", "--min-isr", "--controllers", "--kafka",
           "--name", "--machine", "--network-rate", "--disk-rate", "--disk-size"}},
@@ -50,7 +50,7 @@ std::vector<OptionGroup> group_options(VerbInfo const& command)
           "--allow-programs"}},
         {"Network",
          {"--port", "--listen", "--advertise", "--control-port", "--control-listen",
-          "--schema-registry", "--latency"}},
+          "--schema-registry", "--latency", "--containers"}},
         {"Security",
          {"--user", "--tls", "--tls-cert", "--tls-key", "--tls-ca", "--tls-client-auth",
           "--tls-dir", "--print-acls"}},

@@ -1,5 +1,6 @@
 sources += files(
   'live_server.cpp',
+  'other_clusters.cpp',
   'serve.cpp',
   'serve_settings.cpp',
   'served_addresses.cpp',

@@ -11,5 +11,6 @@ sources += files(
   'host_command.cpp',
   'image_layout.cpp',
   'interpolation.cpp',
+  'resolved_project.cpp',
   'scenario_draft.cpp',
 )

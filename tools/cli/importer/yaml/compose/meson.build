@@ -4,4 +4,7 @@ sources += files(
   'compose_reader.cpp',
   'compose_server.cpp',
   'properties_source.cpp',
+  'resolved_service.cpp',
+  'shell_script.cpp',
+  'shell_syntax.cpp',
 )
