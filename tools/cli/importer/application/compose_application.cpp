@@ -6,13 +6,11 @@
 
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/importer/application/compose_service.h"
+#include "tools/cli/importer/application/resolved_project.h"
 #include "tools/cli/importer/input/input_error.h"
 #include "tools/cli/importer/input/pattern.h"
-#include "tools/cli/importer/input/properties.h"
 #include "tools/cli/importer/merge/plan.h"
-#include "tools/cli/importer/yaml/compose/compose_project.h"
 #include "tools/cli/importer/yaml/compose/compose_reader.h"
-#include "tools/cli/importer/yaml/compose/compose_server.h"
 #include "tools/cli/importer/yaml/topic_script.h"
 
 namespace odradek::importer {
@@ -88,19 +86,14 @@ public:
     {
         draft_.root = files_.main.directory;
         draft_.default_partitions = 1;
-        if (!selection.profiles.empty())
-            options_.profiles = selection.profiles;
     }
 
     ScenarioDraft read()
     {
-        YamlNode const project = load_compose_project(documents_, options_, read_);
-        add_services(project["services"]);
-        for (YamlNode const& document : documents_)
-            for (YamlNode const& service : document["services"].children)
-                if (service["profiles"] && !project["services"][service.key])
-                    draft_.left_out["in a profile; see --profile"].push_back(service.key);
-        for (YamlNode const& service : project["services"].children)
+        add_services(files_.services);
+        for (std::string const& name : files_.inactive_services)
+            draft_.left_out["in a profile; see --profile"].push_back(name);
+        for (YamlNode const& service : files_.services.children)
             add_dependencies(service);
         if (draft_.json["workloads"].empty() && !selection_.has_other_program)
             add_dockerfiles();
@@ -110,10 +103,10 @@ public:
                                        "check its spelling");
         read_cluster();
         remove_shared_aliases(draft_);
-        if (!files_.dotenv_file.empty()) {  // It comes last, because a later file wins.
+        for (std::string const& file : files_.dotenv_files) {  // A later file wins.
             DraftJson& list = draft_.json["application"]["envFile"];
-            if (list.empty() || list.back() != files_.dotenv_file)
-                list.push_back(files_.dotenv_file);
+            if (list.empty() || list.back() != file)
+                list.push_back(file);
         }
         return std::move(draft_);
     }
@@ -134,10 +127,10 @@ private:
             for (ComposeService const& writer : services)
                 remark_on_copied_mounts(reader, writer);
         for (ComposeService const& service : services)
-            add_service(service, nodes);
+            add_service(service);
     }
 
-    void add_service(ComposeService const& service, YamlNode const& services)
+    void add_service(ComposeService const& service)
     {
         static Pattern const runtime("python|node|golang|ruby|php|rust|maven|gradle|bun|deno|"
                                      "aspnet|sdk|.*(?:jdk|temurin|corretto)");
@@ -148,12 +141,13 @@ private:
             std::ranges::find_if(service_kinds, [&](ServiceKind const& candidate) {
                 return Pattern(candidate.names).matches(service.image);
             });
+        YamlNode const& real = resolved_.services[node.key];
+        bool const changes_topics = read_topics(real);
         if (selection_.commands.contains(node.key))
             return add_compose_program(service, selection_.commands.at(node.key), draft_);
-        if (service.image == "redpanda" || runs_kafka_server(node, read_) ||
-            runs_server_from_mounted_file(node, services, read_))
+        if (service.image == "redpanda" || is_compose_server(real, resolved_.services, read_))
             return add_broker(service);
-        if (contains_one_of(service.image, {"zookeeper"}) || read_topics(service))
+        if (contains_one_of(service.image, {"zookeeper"}) || (changes_topics && !node["build"]))
             return;
         if (node["build"] &&
             equals_one_of(service.image, {"kafka", "kafka-native", "cp-kafka", "cp-server"}))
@@ -188,40 +182,20 @@ private:
         for (std::string_view rest = listeners; auto const found = listener.consume(rest);)
             if ((*found)[1] != "CONTROLLER")
                 add_once(aliases, (*found)[2]);
-        for (std::string const& file : service.env_files) {
-            Settings& settings = options_.env_files[file] =
-                parse_env_file(load_input(file).text, {file, 1}, BareNames::keep);
-            std::erase_if(settings, [](auto& one) { return one.reason == inherited_variable; });
-        }
     }
 
-    bool read_topic_file(ComposeService const& service, std::string const& path)
-    {
-        auto const found = service.layout().find(normal_path(service.container().directory / path));
-        if (found.empty() || has_wildcard(path))
-            return false;
-        std::string const file = normal_path(service.context / found.back().source);
-        return read_topic_script(
-            {YamlNode::Kind::scalar, Origin{file, 1}, "", load_input(file).text, {}, file}, read_);
-    }
-
-    // Reads the topics that the service creates. read_compose() reads the command itself, but not a
-    // script that it starts.
-    bool read_topics(ComposeService const& service)
-    {
-        Facts unused;
+    // True if the service's commands create or change topics.
+    bool read_topics(YamlNode const& service)
+    try {
         bool found = false;
-        for (char const* const field : {"entrypoint", "command"}) {
-            YamlNode const& command = service.node[field];
-            bool has_script = false;
-            for (std::string const& word : split_at_any(command_text(command, read_), " \n\"';"))
-                if (word.ends_with(".sh"))
-                    has_script |= read_topic_file(service, word);
-            if (has_script)
-                followed_scripts_.insert(command.origin);
-            found |= has_script || read_topic_script(command, {unused, read_.syntax, read_.lookup});
-        }
-        return found && !service.node["build"];
+        for (ScriptCommand const& command : service_commands(service))
+            found = read_topic_command(command, facts_) || found;
+        service.reported = service.reported || found;
+        return found;
+    } catch (cli::UserError const& error) {
+        draft_.remark(fmt::format("A script is not searched for topics ({}: {}).", error.file,
+                                  error.message));
+        return false;
     }
 
     // Copies only the dependencies between programs, which wait for Kafka and the databases anyway.
@@ -257,7 +231,7 @@ private:
     void read_cluster()
     try {
         Ledger ledger;
-        read_compose(documents_, options_, facts_);
+        read_compose_cluster(resolved_.services, read_);
         ClusterPlan const plan = plan_cluster(facts_, {}, ledger);
         draft_.json["run"]["kafka"] = to_string(plan.target.kafka);
         draft_.json["cluster"]["brokers"]["count"] = std::max(3, plan.broker_count());
@@ -276,8 +250,7 @@ private:
                                           draft_.json["topics"][topic.name]["config"]);
             }
         if (std::ranges::any_of(ledger.entries(), [&](auto const& entry) {
-                return entry.second.status == Note::Kind::difference &&
-                       !followed_scripts_.contains(entry.first.first);
+                return entry.second.status == Note::Kind::difference;
             }))
             draft_.remark(fmt::format("`odradek new --from {}` lists further differences of Kafka.",
                                       selection_.files.front()));
@@ -289,11 +262,9 @@ private:
     ComposeSelection const& selection_;
     ScenarioDraft draft_;
     Facts facts_;
-    ComposeFiles files_{selection_.files, selection_.variables, facts_};
-    ReadOptions& options_{files_.options};
-    std::vector<YamlNode> const& documents_{files_.documents};
-    FieldReader read_{facts_, VariableSyntax::compose, lookup_in(options_.variables)};
-    std::set<Origin> followed_scripts_;
+    ComposeFiles files_{selection_, facts_};
+    ResolvedProject resolved_{files_};
+    FieldReader read_{facts_, VariableSyntax::resolved, {}};
 };
 
 }  // namespace

@@ -2,17 +2,15 @@
 // `odradek new`, it follows the references between these files. It runs and builds nothing.
 #pragma once
 
+#include "tools/cli/importer/application/compose_files.h"
 #include "tools/cli/importer/application/scenario_draft.h"
 
 namespace odradek::importer {
 
-struct ComposeSelection {
-    std::vector<std::string> files;
-    std::vector<std::string> profiles;
+struct ComposeSelection : ComposeOptions {
     std::vector<std::string> omitted;                          // Names of services.
     std::map<std::string, std::vector<std::string>> commands;  // From the user, by program.
-    bool has_other_program{false};                   // The user has a command without a name.
-    std::map<std::string, std::string> variables{};  // From --env.
+    bool has_other_program{false};  // The user has a command without a name.
 };
 
 // Builds a draft scenario. If neither the files nor the user give a program, each Dockerfile beside

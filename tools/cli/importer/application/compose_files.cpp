@@ -8,6 +8,7 @@
 #include "tools/cli/importer/application/container_files.h"
 #include "tools/cli/importer/application/interpolation.h"
 #include "tools/cli/importer/input/input_error.h"
+#include "tools/cli/importer/yaml/compose/compose_project.h"
 #include "tools/cli/importer/yaml/compose/compose_reader.h"
 #include "tools/cli/importer/yaml/field_reader.h"
 #include "tools/cli/importer/yaml/yaml_parser.h"
@@ -34,19 +35,23 @@ static Words default_env_files(std::filesystem::path const& directory)
     return is_present(file) && !is_folder(file) ? Words{file} : Words{};
 }
 
-ComposeFiles::ComposeFiles(Words files, Environment const& variables, Facts& facts) : facts_(facts)
+ComposeFiles::ComposeFiles(ComposeOptions const& options, Facts& facts) : facts_(facts)
 {
+    Words files = options.files;
     for (std::string& file : files)  // The scenario must work in another checkout.
         file = path_from(".", file);
-    main = {normal_path(std::filesystem::path(files.front()).parent_path()), variables};
+    main = {normal_path(std::filesystem::path(files.front()).parent_path()), options.variables};
     project_name_ = kafka::lower(normal_path(absolute(main.directory)).filename().string());
     std::erase_if(project_name_, [](char c) { return c == '.' || c == ' '; });
     Environment own;
-    for (std::string const& file : default_env_files(main.directory))
-        read_dotenv(dotenv_file = file, variables, own, main.unset);
+    dotenv_files =
+        options.env_files.empty() ? default_env_files(main.directory) : options.env_files;
+    for (std::string& file : dotenv_files)
+        read_dotenv(file = path_from(".", file), options.variables, own, main.unset);
     main.variables.merge(own);
-    if (main.variables.contains("COMPOSE_PROFILES"))
-        options.profiles = split_at_any(main.variables["COMPOSE_PROFILES"], ", ");
+    options_.profiles = options.profiles;
+    if (options.profiles.empty() && main.variables.contains("COMPOSE_PROFILES"))
+        options_.profiles = split_at_any(main.variables["COMPOSE_PROFILES"], ", ");
     if (files.size() == 1 && main.variables.contains("COMPOSE_FILE")) {
         Words listed = split_at_any(main.variables["COMPOSE_FILE"], ":");
         for (std::string& file : listed)
@@ -58,9 +63,27 @@ ComposeFiles::ComposeFiles(Words files, Environment const& variables, Facts& fac
     }
     for (std::string const& file : files)
         load(file, main, Use::merged);
-    options.variables.emplace("PWD", ".");
-    if (documents.empty())
+    if (documents_.empty())
         refuse({files[0]}, "this is not a Compose file", "scenarios are written in JSON");
+    merge();
+}
+
+void ComposeFiles::merge()
+{
+    options_.variables.emplace("PWD", ".");
+    FieldReader const read{facts_, VariableSyntax::compose, lookup_in(options_.variables)};
+    services = load_compose_project(documents_, options_, read)["services"];
+    for (YamlNode const& document : std::exchange(documents_, {}))
+        for (YamlNode const& service : document["services"].children)
+            if (service["profiles"] && !services[service.key])
+                inactive_services.push_back(service.key);
+}
+
+ComposeFiles ComposeFiles::with_real_values() const
+{
+    ComposeFiles copy = *this;
+    copy.defers_variables_ = false;
+    return copy;
 }
 
 void ComposeFiles::load(std::string const& file, ComposeScope const& context, Use use)
@@ -74,14 +97,15 @@ void ComposeFiles::load(std::string const& file, ComposeScope const& context, Us
         refuse({file},
                "two projects with different variables use this file, which is not supported",
                "give each project its own copy");
-    for (auto const& [name, value] : context.variables)
-        options.variables.emplace(name,
-                                  is_secret_variable(name, value) ? "{env:" + name + "}" : value);
+    options_.variables.insert(context.variables.begin(), context.variables.end());
     for (YamlNode& document :
          is_new ? parse_yaml(load_input(file), facts_) : std::vector<YamlNode>{}) {
         for (char const* const key : {"name", "include"})
             if (document[key])
                 project_sections_[file].push_back(document[key]);
+        for (char const* const key : {"configs", "secrets"})
+            if (document[key])
+                overlay_yaml(definitions[key], document[key], OverlayRule::upper_wins, facts_);
         for (YamlNode const& service : document["services"].children)
             for (std::string const& base : paths(service.at("extends.file")))
                 load(base,
@@ -90,13 +114,13 @@ void ComposeFiles::load(std::string const& file, ComposeScope const& context, Us
                      Use::extended);
         std::erase_if(document.children, [](YamlNode const& section) {
             return section.key.starts_with("x-") || !section ||
-                   equals_one_of(section.key,
-                                 {"include", "name", "networks", "secrets", "version", "volumes"});
+                   equals_one_of(section.key, {"configs", "include", "name", "networks", "secrets",
+                                               "version", "volumes"});
         });
         if (document && !is_compose_file(document))
             refuse({file}, "this is not a Compose file", "scenarios are written in JSON");
         if (document)
-            documents.push_back(std::move(document));
+            documents_.push_back(std::move(document));
     }
     if (use == Use::extended)
         return;
@@ -105,8 +129,8 @@ void ComposeFiles::load(std::string const& file, ComposeScope const& context, Us
             std::ranges::for_each(section.items(), [&](YamlNode const& item) { include(item); });
         else if (context.directory == main.directory)
             project_name_ = text(section);
-    if (std::ranges::count(options.compose_order, file) == 0)
-        options.compose_order.push_back(file);
+    if (std::ranges::count(options_.compose_order, file) == 0)
+        options_.compose_order.push_back(file);
 }
 
 void ComposeFiles::include(YamlNode const& item)
@@ -154,7 +178,8 @@ std::string ComposeFiles::deferred_text(YamlNode const& value, std::set<std::str
             found != indirect.end() && unset != nullptr)
             unset->insert(found->second.begin(), found->second.end());
         if (auto const found = variables.find(std::string{name}); found != variables.end())
-            return found->second.empty() ? "" : deferred_variable(name);
+            return found->second.empty() || !defers_variables_ ? found->second
+                                                               : deferred_variable(name);
         if (name == "COMPOSE_PROJECT_NAME")
             return project_name_;
         return name == "PWD" ? std::optional<std::string>{"."} : std::nullopt;
@@ -166,7 +191,9 @@ std::string ComposeFiles::without_deferred(std::string const& text, YamlNode con
 {
     return resolve_deferred(text, [&](std::string_view name) {
         auto const value = lookup_in_either(scope(place).variables, main.variables)(name);
-        return value && !is_secret_variable(std::string{name}, *value) ? value : std::nullopt;
+        return value && defers_variables_ && is_secret_variable(std::string{name}, *value)
+                   ? std::nullopt
+                   : value;
     });
 }
 

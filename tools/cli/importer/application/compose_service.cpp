@@ -183,7 +183,9 @@ void ComposeService::read_mount(YamlNode const& item)
         return std::ranges::count(split_at_any(parts[2], ","), name) != 0 ||
                equals_one_of(kafka::lower(text(field)), {"true", "yes", "y", "on"});
     };
-    std::string const& source = parts[0];
+    std::string& source = parts[0];
+    if (source.starts_with("~/") && project.main.variables.contains("HOME"))
+        source.replace(0, 1, project.main.variables.at("HOME"));
     std::string const target = normal_path("/./" + parts[1]);
     std::string const type = text(item["type"]);
     unset_variables.insert(unset.begin(), unset.end());
@@ -204,6 +206,7 @@ void ComposeService::read_mount(YamlNode const& item)
                               ? normal_path(source)
                               : path_from(context, project.host_path(item, source))};
     }
+    mounts[target].origin = item.origin;
 }
 
 void ComposeService::read_mounts()
@@ -239,6 +242,26 @@ ImageLayout ComposeService::layout() const
     return files;
 }
 
+std::map<std::string, Origin> ComposeService::read_env_file(YamlNode const& item,
+                                                            Environment const& visible,
+                                                            UnsetReferences& unset)
+{
+    std::string const file = project.host_path(item, text(item["path"].otherwise(item)));
+    if (!equals_one_of(text(item["format"]), {"", "raw"}))
+        refuse(item.origin, item["format"].path + " is unknown", "write raw, or remove it");
+    if (!is_present(file)) {
+        if (text(item["required"]) != "false")
+            missing = missing_env_file =
+                file + " is missing" +
+                (is_present(file + ".example") ? "; copy " + file + ".example" : "");
+        return {};
+    }
+    std::string const name = file + std::string{item["format"] ? raw_format_suffix : ""};
+    if (std::ranges::count(env_files, name) != 0)
+        return {};
+    return read_dotenv(env_files.emplace_back(name), visible, file_variables, unset);
+}
+
 void ComposeService::read_variables()
 {
     auto const declared = assignments(node["environment"]);
@@ -247,23 +270,26 @@ void ComposeService::read_variables()
     for (auto const& [name, value] : declared)
         if (value)
             visible.emplace(name, resolved(*value));
-    Environment reread;
-    UnsetReferences unset = project.main.unset;
-    UnsetReferences ignored;
-    for (YamlNode const& item : node["env_file"].items()) {
-        std::string const file = project.host_path(item, text(item["path"].otherwise(item)));
-        if (item["format"]) {
-            missing = item["format"].path + " is not supported; use single quotes in " + file;
-        } else if (!is_present(file)) {
-            if (text(item["required"]) != "false")
-                missing = file + " is missing" +
-                          (is_present(file + ".example") ? "; copy " + file + ".example" : "");
-        } else if (std::ranges::count(env_files, file) == 0) {
-            read_dotenv(env_files.emplace_back(file), visible, file_variables, unset);
-            read_dotenv(file, project.main.variables, reread, ignored);
-        }
-    }
     Environment& variables = stages.back().variables;
+    std::map<std::string, Fact<std::string>> real;
+    for (auto const& [name, value] : variables)
+        real[name] = {resolved(value), node["build"].origin};
+    UnsetReferences unset = project.main.unset;
+    for (YamlNode const& item : node["env_file"].items())
+        for (auto const& [name, origin] : read_env_file(item, visible, unset))
+            real[name] = {file_variables[name], origin};
+    for (auto const& [name, value] : declared)
+        if (value)
+            real[name] = {resolved(*value), node["environment"][name].origin};
+        else
+            real.erase(name);
+    for (auto const& [name, value] : real)
+        environment.push_back({value, name});
+
+    Environment reread;
+    UnsetReferences ignored;
+    for (std::string const& file : env_files)
+        read_dotenv(file, project.main.variables, reread, ignored);
     for (auto const& [name, value] : file_variables) {
         variables.erase(name);
         unset_variables.merge(unset[name]);
@@ -326,26 +352,33 @@ Words ComposeService::host_names() const
     return names;
 }
 
-std::map<std::uint16_t, std::uint16_t> ComposeService::ports() const
+std::map<std::uint16_t, std::uint16_t> ComposeService::ports(YamlNode const& item) const
 {
     static Pattern const mapping(R"((?:.*:)?([1-9]\d*)(?:-\d+)?:(\d+)(?:-(\d+))?(?:/tcp)?)");
+    auto const port = [&](std::string_view digits) {
+        return static_cast<std::uint16_t>(
+            parse_int32(digits, item.origin, item.path, 1, UINT16_MAX));
+    };
+    std::string const pair =
+        item["target"] ? text(item["published"]) + ":" + text(item["target"]) : text(item);
     std::map<std::uint16_t, std::uint16_t> found;
-    for (YamlNode const& item : node["ports"].items()) {
-        auto const port = [&](std::string_view digits) {
-            return static_cast<std::uint16_t>(
-                parse_int32(digits, item.origin, item.path, 1, UINT16_MAX));
-        };
-        std::string const pair =
-            item["target"] ? text(item["published"]) + ":" + text(item["target"]) : text(item);
-        auto const parts = mapping.match(pair);
-        if (!parts)
-            continue;
-        int const first = port((*parts)[2]);
-        int const last = (*parts)[3].empty() ? first : port((*parts)[3]);
-        for (int inner = first; inner <= last; ++inner)
-            found[port(std::to_string(port((*parts)[1]) + inner - first))] =
-                static_cast<std::uint16_t>(inner);
-    }
+    auto const parts = mapping.match(pair);
+    if (!parts)
+        return found;
+    int const first = port((*parts)[2]);
+    int const last = (*parts)[3].empty() ? first : port((*parts)[3]);
+    for (int inner = first; inner <= last; ++inner)
+        found[port(std::to_string(port((*parts)[1]) + inner - first))] =
+            static_cast<std::uint16_t>(inner);
+    return found;
+}
+
+std::map<std::uint16_t, std::uint16_t> ComposeService::ports() const
+{
+    std::map<std::uint16_t, std::uint16_t> found;
+    for (YamlNode const& item : node["ports"].items())
+        for (auto const& [published, inner] : ports(item))
+            found[published] = inner;
     return found;
 }
 

@@ -15,6 +15,7 @@ struct ComposeMount {
 
     Kind kind{};
     std::string source{};  // A path from the build context, or the volume's name if it has one.
+    Origin origin{};       // Has no file for a mount that `volumes` does not list.
 };
 
 class ComposeService {
@@ -30,6 +31,7 @@ public:
     std::string setting(std::initializer_list<char const*> names, std::string fallback) const;
     Words host_names() const;                              // Its own name comes first.
     std::map<std::uint16_t, std::uint16_t> ports() const;  // The container's port by the host's.
+    std::map<std::uint16_t, std::uint16_t> ports(YamlNode const& item) const;  // Of one entry.
 
     YamlNode const& node;
     ComposeFiles const& project;
@@ -39,9 +41,11 @@ public:
     std::map<std::string, ComposeMount> mounts;  // By target.
     Words env_files;
     Environment file_variables;
-    std::string image;    // Without registry and tag. With a Dockerfile, it is the base image.
-    std::string missing;  // The user's next step, if a file is absent.
+    Settings environment;  // All of the container's variables with their real values, by name.
+    std::string image;     // Without registry and tag. With a Dockerfile, it is the base image.
+    std::string missing;   // The user's next step, if a file is absent.
     std::string missing_dockerfile;  // The same, if it is this file.
+    std::string missing_env_file;
     std::set<std::string> unset_variables;
     Words remarks;
 
@@ -54,6 +58,8 @@ private:
     void read_mount(YamlNode const& item);
     void read_mounts();
     void read_variables();
+    std::map<std::string, Origin> read_env_file(YamlNode const& item, Environment const& visible,
+                                                UnsetReferences& unset);
 
     Words excluded_;
 };

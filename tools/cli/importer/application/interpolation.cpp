@@ -69,7 +69,7 @@ struct Interpolator {
             return value ? expand(argument, depth + 1) : "";
         if (!value && (*parts)[3] == "?")
             refuse(origin, "the required variable " + printable_key((*parts)[1]) + " has no value",
-                   "define it in .env, or with --env");
+                   "define it in .env, or in the file of --env-file");
         return value ? *value : expand(argument, depth + 1);
     }
 

@@ -191,6 +191,8 @@ VariableLookup lookup_in(Variables const& variables)
 Expansion expand_variables(std::string_view text, VariableSyntax syntax,
                            VariableLookup const& lookup)
 {
+    if (syntax == VariableSyntax::resolved)
+        return {std::string{text}};
     Expansion result;
     VariableExpander(syntax, lookup, result).expand(text, 0);
     return result;
@@ -234,7 +236,9 @@ bool resolve_setting(Setting& setting, VariableSyntax syntax, VariableLookup con
     static Pattern const one_variable(R"(\$\{[\w.:/-]+\})");
     bool const is_secret =
         setting.spelling == hidden_key || is_secret_key(setting.key) || looks_secret(setting.value);
-    if (is_secret && !one_variable.matches(setting.value))
+    bool const has_provider =
+        setting.value.find("${env:") != std::string::npos && expansion.unresolved.empty();
+    if (is_secret && !has_provider && !one_variable.matches(setting.value))
         return true;
     setting.value = expansion.text;
     if (!expansion.defaulted.empty())

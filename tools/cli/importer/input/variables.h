@@ -13,12 +13,13 @@
 
 namespace odradek::importer {
 
-// Every syntax also has the template forms {{ name }} and <%= name %>.
+// Each of the first three also has the template forms {{ name }} and <%= name %>.
 enum class VariableSyntax : std::uint8_t {
     compose,     // $A, ${A}, ${A:-x}, ${A-x}, ${A:+x}, ${A:?x}, and $$ for a dollar sign.
     properties,  // The braced forms of `compose`, $A and %AB% in upper case, $(A), and providers:
                  // ${env:A} and ${file:/path:A} both refer to the variable A.
     spring,      // ${a.b} and ${a.b:x}. The value of a variable is expanded too.
+    resolved,    // The text has its final value, so a dollar sign is literal.
 };
 
 struct Expansion {

@@ -16,6 +16,9 @@ struct FieldReader {
     VariableSyntax syntax;
     VariableLookup lookup;
 
+    // True for the services of a ResolvedProject, whose mounts lead to the host's files.
+    bool is_resolved() const { return syntax == VariableSyntax::resolved; }
+
     // Expands a scalar without reporting it. Unresolved variables remain as written.
     Expansion peek(YamlNode const& node) const;
 

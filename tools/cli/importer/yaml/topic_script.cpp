@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "model/base/config/values.h"
+#include "tools/cli/host/user_error.h"
 #include "tools/cli/importer/input/input_error.h"
 
 namespace odradek::importer {
@@ -34,7 +35,7 @@ std::optional<TopicFacts> topic_of_arguments(std::span<std::string const> words,
             option == words[i] ? words[++i] : words[i].substr(option.size() + 1);
         if (equals_one_of(option, {"--bootstrap-server", "--zookeeper", "--command-config"}))
             continue;
-        if (value.find_first_of("$`{%()") != std::string::npos)
+        if (value.find_first_of("$`{%()\1") != std::string::npos)
             return std::nullopt;
         std::size_t const equals = value.find('=');
         if (option == "--topic" && topic.name.empty())
@@ -50,6 +51,14 @@ std::optional<TopicFacts> topic_of_arguments(std::span<std::string const> words,
             return std::nullopt;
     }
     return topic.name.empty() ? std::nullopt : std::optional{topic};
+}
+
+bool changes_cluster(std::string const& word)
+{
+    return equals_one_of(word, {"--create", "--alter", "--delete", "--execute"}) ||
+           (contains_one_of(kafka::lower(word), {"topic"}) &&
+            !contains_one_of(word, {"kafka-topics"}) &&
+            (word.ends_with(".sh") || word.ends_with(".py")));
 }
 
 }  // namespace
@@ -97,13 +106,7 @@ bool read_topic_script(YamlNode const& command, FieldReader const& read)
     Words previous;
     for (auto const& words : split_script(script)) {
         std::ranges::move(std::exchange(previous, words), std::back_inserter(earlier));
-        auto const changes = [](std::string const& word) {
-            return equals_one_of(word, {"--create", "--alter", "--delete", "--execute"}) ||
-                   (contains_one_of(kafka::lower(word), {"topic"}) &&
-                    !contains_one_of(word, {"kafka-topics"}) &&
-                    (word.ends_with(".sh") || word.ends_with(".py")));
-        };
-        if (std::none_of(words.begin(), std::ranges::find(words, "echo"), changes))
+        if (std::none_of(words.begin(), std::ranges::find(words, "echo"), changes_cluster))
             continue;
         auto const tool = std::ranges::find_if(words, [](std::string const& word) {
             return word.ends_with("kafka-topics") || word.ends_with("kafka-topics.sh");
@@ -134,6 +137,36 @@ bool read_topic_script(YamlNode const& command, FieldReader const& read)
                         "commands are imported; add the output of `kafka-topics --describe`" +
                             variables);
     read.use(command);
+    return true;
+}
+
+bool read_topic_command(ScriptCommand const& command, Facts& facts)
+{
+    std::string const text = command.text();
+    if (command.is_message || !contains_one_of(kafka::lower(text), {"kafka", "topic"}) ||
+        contains_one_of(text, {"kafka-acls", "SCRAM-SHA"}) ||
+        (std::ranges::none_of(split_at_any(text, " \t\n"), changes_cluster) &&
+         !contains_one_of(text, {"rpk topic create"})))
+        return false;
+    auto const report = [&](std::string const& reason) {
+        facts.notes.push_back({command.origin, Note::Kind::difference, "", reason});
+    };
+    std::optional<TopicFacts> topic;
+    try {
+        if (auto const tool = command.find_tool("kafka-topics"); tool != command.words.end())
+            topic = topic_of_arguments({tool + 1, command.words.end()}, command.origin, {});
+    } catch (cli::UserError const& error) {  // The rest of the script still runs.
+        report("this command is not applied: " + error.message);
+        return true;
+    }
+    if (!topic) {
+        report("this command changes topics or settings, but only `kafka-topics --create` with "
+               "known values is applied");
+    } else if (std::ranges::count(facts.topics, topic->name, &TopicFacts::name) == 0) {
+        facts.topics.push_back(*topic);
+        if (command.is_conditional)
+            report("a script's conditions are not evaluated, so each of its topics is created");
+    }
     return true;
 }
 

@@ -1,6 +1,7 @@
 // Finds the topics that a container's shell command creates. Nothing is executed.
 #pragma once
 
+#include "tools/cli/importer/yaml/compose/shell_script.h"
 #include "tools/cli/importer/yaml/field_reader.h"
 
 namespace odradek::importer {
@@ -14,6 +15,9 @@ std::vector<std::vector<std::string>> split_script(std::string_view script);
 // Reads literal `kafka-topics --create` commands, and reports other changes to the cluster as not
 // imported. Returns false if the script contains neither.
 bool read_topic_script(YamlNode const& command, FieldReader const& read);
+
+// The same for one command of a resolved service. It leaves users and ACLs to the caller.
+bool read_topic_command(ScriptCommand const& command, Facts& facts);
 
 // Reads KAFKA_CREATE_TOPICS of the wurstmeister image.
 void read_topic_variable(YamlNode const& environment, FieldReader const& read);

@@ -133,7 +133,7 @@ void overlay_yaml(YamlNode& base, YamlNode upper, OverlayRule rule, Facts& facts
     } else if (combines && base.kind == YamlNode::Kind::list &&
                (base.key == "volumes" || base.key == "env_file" || base.key == "configs" ||
                 base.key == "post_start" || base.key == "profiles" || base.key == "ports" ||
-                base.key == "aliases")) {
+                base.key == "aliases" || base.key == "secrets")) {
         std::ranges::move(upper.children, std::back_inserter(base.children));
     } else if (base.origin.line == 0) {
         base = std::move(upper);

@@ -83,18 +83,29 @@ class ComposeCluster {
 public:
     explicit ComposeCluster(FieldReader const& read) : read_{read} {}
 
+    std::vector<Words> find_clusters(YamlNode const& services)
+    {
+        find_servers(services);
+        std::vector<Words> clusters;
+        for (Group const& group : group_servers()) {
+            Words& names = clusters.emplace_back();
+            for (ComposeServer const* const server : group.servers)
+                names.push_back(server->service->key);
+            for (std::string const& endpoint : group.endpoints)
+                if (std::string const name = endpoint.substr(0, endpoint.find('/'));
+                    zookeepers_.contains(name))
+                    names.push_back(name);
+        }
+        return clusters;
+    }
+
     void read_services(YamlNode const& services)
     {
-        for (YamlNode const& service : services.entries())
-            add_service(service, services);
-        if (servers_.empty())
-            refuse_without_servers(services);
-        // The restart policy of the first server applies to all, so brokers come first.
-        std::ranges::sort(servers_, {}, [](ComposeServer const& server) {
-            return std::pair{last_value_of(server.settings, "process.roles") == "controller",
-                             server.service};
-        });
-        require_one_cluster();
+        find_servers(services);
+        if (std::vector<Group> const groups = group_servers(); groups.size() > 1)
+            refuse_two_clusters(*groups[1].servers.front(), *groups[0].servers.front(),
+                                "import one cluster at a time, for example from `docker compose "
+                                "config SERVICE...`");
         for (ComposeServer const& server : servers_)
             std::erase_if(read_.facts.nodes, [&](auto& node) {
                 return server.mounted_inputs.contains(node.origin.file);
@@ -107,21 +118,41 @@ public:
     }
 
 private:
+    struct Group {
+        std::vector<ComposeServer const*> servers;
+        std::set<std::string> endpoints;
+        std::string cluster_id;
+    };
+
+    void find_servers(YamlNode const& services)
+    {
+        for (YamlNode const& service : services.entries())
+            add_service(service, services);
+        if (servers_.empty())
+            refuse_without_servers(services);
+        // The restart policy of the first server applies to all, so brokers come first.
+        std::ranges::sort(servers_, {}, [](ComposeServer const& server) {
+            return std::pair{last_value_of(server.settings, "process.roles") == "controller",
+                             server.service};
+        });
+    }
+
     void add_service(YamlNode const& service, YamlNode const& services)
     {
         YamlNode const& environment = service["environment"];
         std::string const image = read_.peek(service["image"]).text;
         bool const only_shares_env_file =
             has_server_environment(service) && shares_broker_env_file(service, services, read_);
-        bool const server = (!only_shares_env_file && runs_kafka_server(service, read_)) ||
-                            runs_server_from_mounted_file(service, services, read_);
+        bool const server = is_compose_server(service, services, read_);
         if (server && service_replicas(service, read_) == 0)
             return read_.ignore(service, "it has no replicas");
         bool creates_topics = false;
-        for (char const* field : {"entrypoint", "command", "healthcheck.test"})
-            creates_topics |= read_topic_script(service.at(field), read_);
-        for (YamlNode const& hook : service["post_start"].children)
-            creates_topics |= read_topic_script(hook["command"], read_);
+        if (!read_.is_resolved()) {
+            for (char const* field : {"entrypoint", "command", "healthcheck.test"})
+                creates_topics |= read_topic_script(service.at(field), read_);
+            for (YamlNode const& hook : service["post_start"].children)
+                creates_topics |= read_topic_script(hook["command"], read_);
+        }
         if (server) {
             servers_.push_back(read_compose_server(service, read_));
             if (servers_.back().image.family == ImageFamily::wurstmeister)
@@ -150,7 +181,7 @@ private:
         }
     }
 
-    [[noreturn]] static void refuse_without_servers(YamlNode const& services)
+    [[noreturn]] void refuse_without_servers(YamlNode const& services) const
     {
         for (YamlNode const& service : services.children)
             for (std::string const name :
@@ -161,20 +192,31 @@ private:
                            "`assess` can also import the running cluster with --bootstrap-server");
         refuse(services.origin,
                "the Compose file has no active service that is recognized as a Kafka server",
-               "select its profile with --profile, set the variables of its image with --var, or "
-               "add the files that it refers to with --from; if the image contains its settings, "
-               "import its server.properties without the Compose file");
+               std::string{"select its profile with --profile, or set the variables of its image "
+                           "with --var; "} +
+                   (read_.is_resolved() ? "" : "add the files that it refers to with --from; ") +
+                   "if the image contains its settings, use its server.properties instead");
     }
 
     // The addresses of the server's controllers or ZooKeeper ensemble, including the chroot.
     std::set<std::string> metadata_endpoints(ComposeServer const& server)
     {
         std::set<std::string> endpoints;
-        for (char const* key : {"controller.quorum.voters", "controller.quorum.bootstrap.servers"})
-            for (std::string const& voter : split_at_any(last_value_of(server.settings, key), ", "))
-                endpoints.insert(contains_one_of(voter, {"localhost", "127.0.0.1"})
-                                     ? voter
-                                     : voter.substr(voter.find('@') + 1));
+        bool const has_own_controller =
+            !(*server.service)["network_mode"] &&
+            contains_one_of(last_value_of(server.settings, "process.roles"), {"controller"});
+        for (char const* key :
+             {"controller.quorum.voters", "controller.quorum.bootstrap.servers"}) {
+            Words const voters = split_at_any(last_value_of(server.settings, key), ", ");
+            for (std::string const& voter : voters)
+                if (!contains_one_of(voter, {"localhost", "127.0.0.1"}))
+                    endpoints.insert(voter.substr(voter.find('@') + 1));
+                else if (has_own_controller && voters.size() == 1)
+                    endpoints.insert(server.service->key +
+                                     voter.substr(voter.rfind(':') + 1).insert(0, ":"));
+                else
+                    endpoints.insert(voter);
+        }
         std::string const connect = last_value_of(server.settings, "zookeeper.connect");
         std::size_t const slash = std::min(connect.find('/'), connect.size());
         for (std::string const& address : split_at_any(connect.substr(0, slash), ", ")) {
@@ -192,35 +234,59 @@ private:
         return endpoints;
     }
 
-    void require_one_cluster()
+    [[noreturn]] static void refuse_two_clusters(ComposeServer const& server,
+                                                 ComposeServer const& other, char const* remedy)
     {
-        std::set<std::string> known;
-        std::set<std::string> cluster_ids;
+        refuse(server.service->origin,
+               server.service->path + " and " + other.service->path + " (" +
+                   place_of(other.service->origin) +
+                   ") belong to different clusters: their cluster IDs, controllers or "
+                   "ZooKeeper addresses differ",
+               remedy);
+    }
+
+    std::string cluster_id(ComposeServer const& server) const
+    {
+        YamlNode const& environment = (*server.service)["environment"];
+        YamlNode const& id =
+            server.image.family != ImageFamily::bitnami
+                ? environment["CLUSTER_ID"]
+                : environment["KAFKA_KRAFT_CLUSTER_ID"].otherwise(environment["KAFKA_CLUSTER_ID"]);
+        if (!id || last_value_of(server.settings, "process.roles").empty())
+            return {};
+        read_.use(id);
+        return read_.peek(id).text;
+    }
+
+    // Servers with a common controller or ZooKeeper server form a cluster.
+    std::vector<Group> group_servers()
+    {
+        std::vector<Group> groups;
         for (ComposeServer const& server : servers_) {
-            YamlNode const& environment = (*server.service)["environment"];
-            YamlNode const& id = server.image.family != ImageFamily::bitnami
-                                     ? environment["CLUSTER_ID"]
-                                     : environment["KAFKA_KRAFT_CLUSTER_ID"].otherwise(
-                                           environment["KAFKA_CLUSTER_ID"]);
-            if (id && !last_value_of(server.settings, "process.roles").empty()) {
-                cluster_ids.insert(read_.peek(id).text);
-                read_.use(id);
+            Group own{{&server}, metadata_endpoints(server), cluster_id(server)};
+            auto const has_other_id = [&](Group const& group) {
+                return !own.cluster_id.empty() && !group.cluster_id.empty() &&
+                       own.cluster_id != group.cluster_id;
+            };
+            auto const found = std::ranges::find_if(groups, [&](Group const& group) {
+                if (own.endpoints.empty() || group.endpoints.empty())
+                    return !has_other_id(group);
+                return std::ranges::any_of(own.endpoints, [&](std::string const& endpoint) {
+                    return group.endpoints.contains(endpoint);
+                });
+            });
+            if (found == groups.end()) {
+                groups.push_back(std::move(own));
+                continue;
             }
-            auto endpoints = metadata_endpoints(server);
-            bool const connected = known.empty() || endpoints.empty() ||
-                                   std::ranges::any_of(endpoints, [&](auto& endpoint) {
-                                       return known.contains(endpoint);
-                                   });
-            if (!connected || cluster_ids.size() > 1)
-                refuse(server.service->origin,
-                       server.service->path + " and " + servers_.front().service->path + " (" +
-                           place_of(servers_.front().service->origin) +
-                           ") belong to different clusters: their cluster IDs, controllers or "
-                           "ZooKeeper addresses differ",
-                       "import one cluster at a time, for example from `docker compose config "
-                       "SERVICE...`");
-            known.merge(endpoints);
+            if (has_other_id(*found))
+                refuse_two_clusters(server, *found->servers.front(),
+                                    "give the servers of one quorum the same cluster ID");
+            found->servers.push_back(&server);
+            found->endpoints.merge(own.endpoints);
+            found->cluster_id = std::max(found->cluster_id, own.cluster_id);
         }
+        return groups;
     }
 
     void add_nodes(ComposeServer const& server)
@@ -240,7 +306,8 @@ private:
             if (id.empty() || id == "-1") {
                 if (!last_value_of(node.settings, "process.roles").empty())
                     refuse(service.origin, service.path + " has no node.id",
-                           "set it, or add its env_file with --from");
+                           read_.is_resolved() ? "set it"
+                                               : "set it, or add its env_file with --from");
                 id = std::to_string(++last_generated_id_);
                 node.settings.push_back({{id, service.origin, Precedence::assumed,
                                           "ZooKeeper generates broker IDs from 1001"},
@@ -305,7 +372,9 @@ private:
                 read_.difference(file, unread_file_message(file["path"].otherwise(file).text));
             for (YamlNode const& mount : (*service)["volumes"].children)
                 if (contains_one_of(mount["target"].otherwise(mount).text, {"zoo.cfg"}))
-                    read_.difference(mount, unread_file_message("zoo.cfg"));
+                    read_.difference(mount, read_.is_resolved()
+                                                ? "ZooKeeper's own settings are not read"
+                                                : unread_file_message("zoo.cfg"));
         }
     }
 
@@ -330,11 +399,32 @@ bool is_compose_file(YamlNode const& document)
             (document["include"] || std::ranges::all_of(document.children, is_service)));
 }
 
+bool is_compose_server(YamlNode const& service, YamlNode const& services, FieldReader const& read)
+{
+    bool const only_shares_env_file =
+        has_server_environment(service) && shares_broker_env_file(service, services, read);
+    return (!only_shares_env_file && runs_kafka_server(service, read)) ||
+           runs_server_from_mounted_file(service, services, read);
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): reading marks the nodes of this copy.
+std::vector<Words> find_compose_clusters(YamlNode services)
+{
+    Facts unused;
+    FieldReader const read{unused, VariableSyntax::resolved, {}};
+    return ComposeCluster{read}.find_clusters(services);
+}
+
+void read_compose_cluster(YamlNode const& services, FieldReader const& read)
+{
+    ComposeCluster{read}.read_services(services);
+}
+
 void read_compose(std::vector<YamlNode> documents, ReadOptions const& options, Facts& facts)
 {
     FieldReader const read{facts, VariableSyntax::compose, lookup_in(options.variables)};
     YamlNode const project = load_compose_project(std::move(documents), options, read);
-    ComposeCluster{read}.read_services(project["services"]);
+    read_compose_cluster(project["services"], read);
     for (YamlNode const& section : project.children)
         if (section.key.starts_with("x-"))
             read.ignore(section, "an extension field takes effect only through its aliases");

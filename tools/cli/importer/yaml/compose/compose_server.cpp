@@ -159,7 +159,7 @@ ComposeServer read_compose_server(YamlNode const& service, FieldReader const& re
     }
     StartCommand const command{service_command(service, read)};
     std::optional<std::string> const mount = read_mounted_properties(server, command, read);
-    if (mount && server.settings.empty())
+    if (mount && server.settings.empty() && !read.is_resolved())
         remedy = unread_file_message(*mount);
     else if (!mount && !server.mounted_inputs.empty())
         remedy = "the server does not read its mounted properties file; correct the target path";

@@ -3,8 +3,12 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "tools/cli/importer/application/container_files.h"
+#include "tools/cli/importer/clients/client_reader.h"
+#include "tools/cli/importer/input/input_error.h"
 #include "tools/cli/importer/input/pattern.h"
 #include "tools/cli/importer/input/secrets.h"
+#include "tools/cli/importer/text/properties_reader.h"
 #include "tools/cli/importer/yaml/compose/compose_project.h"
 #include "tools/cli/importer/yaml/deployment.h"
 #include "tools/cli/importer/yaml/topic_script.h"
@@ -81,10 +85,21 @@ void append_mounted_files(YamlNode const& mount, std::vector<std::string> const&
     auto parts = split_at_any(read.peek(mount).text, ":");
     if (mount["target"])
         parts = {read.peek(mount["source"]).text, read.peek(mount["target"]).text};
-    if (parts.size() < 2)
+    if (parts.size() < 2 || (read.is_resolved() && parts[0].empty()))
         return;
     std::string const& source = parts[0];
     std::string const target = container_path(parts[1]);
+    if (read.is_resolved()) {
+        files.insert(files.begin(), {&mount, source, target});  // A later mount hides it.
+        for (std::string const& path : paths) {
+            std::string const full =
+                path.starts_with('/') ? path : target + "/" + path.substr(path.rfind('/') + 1);
+            if (auto const rest = path_below(target, full);
+                rest && *rest != "." && is_present(source / *rest))
+                files.insert(files.begin(), {&mount, (source / *rest).string(), full});
+        }
+        return;
+    }
     for (NodeFacts const& node : read.facts.nodes) {
         std::string const name = "/" + node.origin.file;
         for (std::size_t slash = 0; slash <= name.size(); ++slash)
@@ -125,6 +140,28 @@ void discard_mounted_input(NodeFacts const& input, ComposeServer& server, Facts&
             {setting.origin, Note::Kind::ignored,
              printable_key(setting.spelling.empty() ? setting.key : setting.spelling),
              "the file is mounted at a path that the server does not read"});
+}
+
+// The file can refer to the container's variables.
+void load_mounted_file(MountedFile const& file, ComposeServer& server, FieldReader const& read)
+{
+    if (!is_present(file.source) || is_folder(file.source))
+        refuse(file.mount->origin, "the server's properties file does not exist",
+               "create it, or correct the source of the mount");
+    ReadOptions options;
+    for (YamlNode const& variable : (*server.service)["environment"].children)
+        options.variables[variable.key] = variable.text;
+    Facts found;
+    std::vector<SpringDocument> unused;
+    std::string text = load_input(file.source).text;
+    read_properties_text({Origin{file.source, 1}, std::move(text)}, options, found, unused);
+    if (found.nodes.empty())
+        refuse({file.source}, "the file has no settings of a Kafka server", "check the mount");
+    server.settings = found.nodes.front().settings;
+    read.facts.notes.insert(read.facts.notes.end(), found.notes.begin(), found.notes.end());
+    for (std::string const& name : *options.variables.used)
+        read.use((*server.service)["environment"][name]);
+    read.use(*file.mount);
 }
 
 }  // namespace
@@ -175,6 +212,8 @@ read_mounted_properties(ComposeServer& server, StartCommand const& command, Fiel
         server.containers = chosen->input->containers;
         server.mounted_inputs.insert(chosen->input->origin.file);
         read.use(*chosen->mount);
+    } else if (chosen != nullptr && read.is_resolved()) {
+        load_mounted_file(*chosen, server, read);
     } else if (chosen != nullptr) {
         read.difference(*chosen->mount, unread_file_message(chosen->source));
         read.facts.blindspots.push_back({Blindspot::Kind::unread_settings, chosen->mount->origin});
