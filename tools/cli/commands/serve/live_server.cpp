@@ -160,7 +160,7 @@ ControlJson LiveServer::addresses() const
     ControlJson json = {{"schema", "odradek/serve/1"},
                         {"version", version},
                         {"kafka", to_string(run_.scenario()->run.kafka)}};
-    json.update(describe_ports(transport_.ports(), tls_));
+    json.update(describe_ports(transport_.ports(), settings_, tls_));
     json["controlUrl"] =
         "http://" + host_and_port(reachable_address(settings_.control_address), http_.port());
     json["seed"] = std::to_string(run_.seed());

@@ -87,6 +87,21 @@ void serve_network_options(Options& options, ServeArguments& a)
         "Serve the control API at this IP address (default: 127.0.0.1). It has no authentication.");
 }
 
+void serve_import_options(Options& options, ServeArguments& a)
+{
+    options.value("--profile", a.profiles, "NAME", "Enable this Compose profile. May be repeated.");
+    options.value("--var", a.variables, "NAME=VALUE",
+                  "Set a variable for the files, in addition to the environment. May be repeated.");
+    options.value("--env-file", a.env_files, "FILE",
+                  "Take variables from this file instead of Compose's .env. May be repeated.");
+    options.value("--service", a.services, "NAME",
+                  "Serve only the cluster of this Compose service (default: all clusters). May be "
+                  "repeated.");
+    options.flag("--containers", a.containers,
+                 "Serve the listeners for other containers too, and print the Compose override "
+                 "that connects them.");
+}
+
 void serve_limit_options(Options& options, ServeArguments& a)
 {
     options.value("--max-connections", a.max_connections, "N",
@@ -108,9 +123,10 @@ void serve_options(Options& options, ServeArguments& a)
     a.out = "out";
     options.value("FILE", a.files, "[FILE...]",
                   "Scenario, Compose files or server.properties files to serve (default: three "
-                  "brokers of the newest Kafka version).");
+                  "brokers of the newest Kafka version, with the environment's KAFKA_ settings).");
     options.program_command(a.command);
     serve_network_options(options, a);
+    serve_import_options(options, a);
     add_security_options(options, a.security);
     options.value("--tls-dir", a.tls_directory, "DIR",
                   "Write the clients' TLS files to DIR (default: a temporary directory).");
@@ -168,6 +184,9 @@ ServeSettings read_serve_settings(ServeArguments const& arguments)
                           "remove --report, because a failed test gets a report without it");
     if (!a.fixture.empty() && !a.command.empty())
         throw usage_error("--fixture cannot be used with a command", "remove one of them");
+    if (a.containers && (!a.port.empty() || !a.advertise.empty()))
+        throw usage_error("--containers cannot be used with --port or --advertise",
+                          "remove them, because the containers expect the file's addresses");
     choose("--color", a.color, {"auto", "always", "never"});
     // Below the sizes that the first bytes of a TLS or HTTP request would announce.
     constexpr std::int64_t largest_frame = std::int64_t{256} << 20;

@@ -33,6 +33,11 @@ struct ServeArguments : RunArguments {
     std::string fixture;
     std::vector<std::string> command;
     std::vector<std::string> allow;
+    std::vector<std::string> profiles;
+    std::vector<std::string> variables;
+    std::vector<std::string> env_files;
+    std::vector<std::string> services;
+    bool containers{false};
     bool stop_on_stdin_close{false};
     bool always_trace{false};
     bool schema_registry{false};
@@ -53,6 +58,7 @@ struct ServeSettings {
     // One for all external clients, or one for each. Empty: the scenario's, or the server's
     // address.
     std::vector<AdvertisedAddress> advertised;
+    bool prefers_local_listener{false};  // As the main one. The others are for containers.
     std::string control_address;
     std::uint16_t control_port{0};
     kafka::ExternalSetup setup;  // Without ports and start date.

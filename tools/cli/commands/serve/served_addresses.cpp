@@ -61,10 +61,14 @@ void advertise_ports(std::vector<BrokerPort> const& ports, kafka::ExternalSetup&
     }
 }
 
-ControlJson describe_ports(std::vector<BrokerPort> const& ports, ServedTls const& tls)
+ControlJson describe_ports(std::vector<BrokerPort> const& ports, ServeSettings const& settings,
+                           ServedTls const& tls)
 {
     // Most users of several listeners want the one that needs the fewest client settings.
-    BrokerPort const& main = *std::ranges::min_element(ports, {}, &BrokerPort::protocol);
+    BrokerPort const& main = *std::ranges::min_element(ports, {}, [&](BrokerPort const& port) {
+        bool const is_remote = port.host != "localhost" && port.host != "127.0.0.1";
+        return std::pair{settings.prefers_local_listener && is_remote, port.protocol};
+    });
     ControlJson brokers = ControlJson::array();
     ControlJson protocols;
     std::map<std::string, std::string> clients;

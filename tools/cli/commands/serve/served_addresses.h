@@ -16,6 +16,7 @@ std::vector<std::string> advertised_hosts(std::vector<BrokerPort> const& ports);
 // Call these two with bound ports.
 void advertise_ports(std::vector<BrokerPort> const& ports, kafka::ExternalSetup& setup);
 // The fields of "odradek/serve/1" that tell clients how to connect.
-ControlJson describe_ports(std::vector<BrokerPort> const& ports, ServedTls const& tls);
+ControlJson describe_ports(std::vector<BrokerPort> const& ports, ServeSettings const& settings,
+                           ServedTls const& tls);
 
 }  // namespace odradek::cli

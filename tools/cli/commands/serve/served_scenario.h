@@ -1,7 +1,10 @@
-// Loads the scenario of `odradek serve` from its files and options.
+// Loads the scenarios of `odradek serve` from its files and options.
 #pragma once
 
+#include <list>
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "tools/cli/commands/serve/serve_settings.h"
 #include "tools/cli/host/scratch_directory.h"
@@ -9,17 +12,25 @@
 
 namespace odradek::cli {
 
-class ServedScenario {
+// Everything that one server needs.
+struct ClusterLaunch {
+    std::string name;  // Empty if the input has only this cluster.
+    Sweep sweep;       // One variant with one seed.
+    ServeArguments arguments;
+    ServeSettings settings;
+};
+
+class ServedScenarios {
 public:
     // Prints the diagnostics of the files. Throws a UserError for other problems.
-    ServedScenario(ServeArguments const& arguments, ServeSettings const& settings);
+    ServedScenarios(ServeArguments const& arguments, ServeSettings const& settings);
 
-    // One variant with one seed; nothing if the files are invalid.
-    std::optional<Sweep> const& sweep() const { return sweep_; }
+    std::vector<ClusterLaunch> clusters;  // Empty if the files are invalid.
+    std::vector<std::string> unserved_security;
+    std::string compose_override;  // Empty without --containers.
 
 private:
-    std::optional<ScratchDirectory> key_stores_;  // Imported ones, as PEM files.
-    std::optional<Sweep> sweep_;
+    std::list<std::optional<ScratchDirectory>> key_stores_;  // Imported ones, as PEM files.
 };
 
 }  // namespace odradek::cli

@@ -7,6 +7,7 @@
 #include "model/base/config/values.h"
 #include "tools/cli/importer/input/input_error.h"
 #include "tools/cli/importer/input/pattern.h"
+#include "tools/cli/importer/yaml/compose/resolved_service.h"
 
 namespace odradek::importer {
 
@@ -23,6 +24,23 @@ struct BrokerListener {
     std::int32_t port{0};
     std::optional<std::int32_t> published;
     ListenerAddress advertised;
+    YamlNode const* container{nullptr};
+
+    bool is_local() const
+    {
+        return equals_one_of(kafka::lower(advertised.host), {"localhost", "127.0.0.1"});
+    }
+    // Without a host, a broker advertises its container's name.
+    std::string internal_host() const
+    {
+        if (container == nullptr || (*container)["network_mode"])
+            return {};
+        if (equals_one_of(advertised.host, {"", "0.0.0.0"}))
+            return container->key;
+        return std::ranges::count(service_host_names(*container), advertised.host) != 0
+                   ? advertised.host
+                   : "";
+    }
 };
 
 std::string in_upper_case(std::string text)
@@ -91,16 +109,21 @@ std::map<std::string, BrokerListener> client_listeners(BrokerSource const& broke
     std::map<std::string, BrokerListener> listeners;
     for (auto const& [name, address] : bound) {
         std::int32_t const port = address.port.value_or(default_port);
-        listeners[name] = {listener_protocol(broker, name), port, broker.published_port(port),
-                           advertised.contains(name) ? advertised.at(name) : address};
+        ListenerAddress const& told = advertised.contains(name) ? advertised.at(name) : address;
+        listeners[name] = {listener_protocol(broker, name), port,
+                           broker.container == nullptr
+                               ? port
+                               : published_service_port(*broker.container, port, told.port),
+                           told, broker.container};
     }
     return listeners;
 }
 
 class ListenerPlanner {
 public:
-    ListenerPlanner(std::vector<BrokerSource> const& brokers, Ledger& ledger)
-        : origin_(brokers.front().origin), ledger_(ledger)
+    ListenerPlanner(std::vector<BrokerSource> const& brokers, InternalListeners& internal,
+                    Ledger& ledger)
+        : origin_(brokers.front().origin), internal_(internal), ledger_(ledger)
     {
         for (BrokerSource const& broker : brokers)
             for (auto& [name, listener] : client_listeners(broker))
@@ -115,11 +138,18 @@ public:
     {
         bool const publishes_any = std::ranges::any_of(
             by_name_, [](auto const& entry) { return is_published(entry.second); });
-        for (auto const& [name, listeners] : by_name_)
+        for (auto const& [name, listeners] : by_name_) {
+            if (is_requested(listeners))
+                continue;
             if (publishes_any && !is_published(listeners))
                 omit(name, "not served: the listener's port is not published");
             else
                 add(name, listeners);
+        }
+        internal_.taken_ports.insert(ports_.begin(), ports_.end());
+        for (auto const& [name, listeners] : by_name_)
+            if (is_requested(listeners))
+                add_internal(name, listeners);
         for (auto& [name, listener] : served_)
             while (listener.ports.size() < broker_count) {
                 listener.ports.push_back(*ports_.insert(*ports_.rbegin() + 1).first);
@@ -143,6 +173,51 @@ private:
                                    [](auto const& one) { return one.published.has_value(); });
     }
 
+    bool is_requested(std::vector<BrokerListener> const& listeners) const
+    {
+        return std::ranges::none_of(listeners,
+                                    [](auto const& one) { return one.internal_host().empty(); }) &&
+               (internal_.serves_all ||
+                std::ranges::count(internal_.hosts, listeners.front().internal_host()) != 0);
+    }
+
+    // The first port from `port` on that neither the host nor the first broker's container uses.
+    std::int32_t take_free_port(std::int32_t port, bool is_first_broker)
+    {
+        auto const is_inner = [&](auto const& entry) { return entry.second.front().port == port; };
+        while (internal_.taken_ports.contains(port) ||
+               (!is_first_broker && std::ranges::any_of(by_name_, is_inner)))
+            port = port % UINT16_MAX + 1;
+        return *internal_.taken_ports.insert(port).first;
+    }
+
+    // A listener has one host, so the first broker's container forwards a port for each broker.
+    // The other containers forward their own ports, which clients use for bootstrapping.
+    void add_internal(std::string const& name, std::vector<BrokerListener> const& listeners)
+    {
+        BrokerListener const& first = listeners.front();
+        kafka::ListenerSpec& spec = served_[name];
+        spec.protocol = first.protocol;
+        spec.host = first.internal_host();
+        for (BrokerListener const& one : listeners) {
+            bool const is_first = &one == &first;
+            std::int32_t const port = one.published && ports_.insert(*one.published).second
+                                          ? *one.published
+                                          : take_free_port(std::max(one.port, 1024), is_first);
+            std::int32_t const told = is_first        ? one.advertised.port.value_or(one.port)
+                                      : one.published ? take_free_port(port, false)
+                                                      : port;
+            ports_.insert(port);
+            spec.ports.push_back(port);
+            spec.advertised_ports.push_back(told);
+            internal_.forwards[one.container->key].emplace(one.port, port);
+            internal_.forwards[first.container->key].emplace(told, port);
+        }
+        if (listeners.size() > 1)
+            ledger_.difference(origin_, name,
+                               "all brokers advertise the first one's name, with a port for each");
+    }
+
     bool omit(std::string const& name, std::string const& reason)
     {
         ledger_.difference(origin_, name, reason);
@@ -159,11 +234,14 @@ private:
                 omit(name, "not served: the brokers need different, fixed ports on this machine");
                 return;
             }
-            bool const is_local =
-                equals_one_of(kafka::lower(one.advertised.host), {"localhost", "127.0.0.1"});
+            // Containers may reach the host under another name, such as host.docker.internal.
+            bool const keeps_host =
+                one.is_local() ||
+                (internal_.serves_all && one.container != nullptr && one.published &&
+                 !equals_one_of(one.advertised.host, {"", "0.0.0.0"}));
             spec.ports.push_back(port);
-            spec.advertised_ports.push_back(is_local ? one.advertised.port.value_or(port) : port);
-            if (is_local)
+            spec.advertised_ports.push_back(keeps_host ? one.advertised.port.value_or(port) : port);
+            if (keeps_host)
                 spec.host = one.advertised.host;
             else if (!one.advertised.host.empty())
                 ledger_.difference(origin_, name,
@@ -174,6 +252,7 @@ private:
     }
 
     Origin origin_;
+    InternalListeners& internal_;
     Ledger& ledger_;
     std::map<std::string, std::vector<BrokerListener>> by_name_;
     ServedListeners served_;
@@ -183,10 +262,10 @@ private:
 }  // namespace
 
 ServedListeners served_listeners(std::vector<BrokerSource> const& brokers, std::size_t broker_count,
-                                 Ledger& ledger)
+                                 InternalListeners& internal, Ledger& ledger)
 {
     return brokers.empty() ? ServedListeners{}
-                           : ListenerPlanner(brokers, ledger).plan(broker_count);
+                           : ListenerPlanner(brokers, internal, ledger).plan(broker_count);
 }
 
 }  // namespace odradek::importer

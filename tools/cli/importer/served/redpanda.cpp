@@ -3,7 +3,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "model/base/config/values.h"
 #include "tools/cli/importer/input/pattern.h"
+#include "tools/cli/importer/yaml/compose/resolved_service.h"
 #include "tools/cli/importer/yaml/topic_script.h"
 
 namespace odradek::importer {
@@ -30,19 +32,19 @@ bool has_redpanda_image(YamlNode const& service, FieldReader const& read)
     return contains_one_of(read.peek(service["image"]).text + ":", {"/redpanda:"});
 }
 
-std::optional<RedpandaServer> read_redpanda(ComposeService const& service, FieldReader const& read,
+std::optional<RedpandaServer> read_redpanda(YamlNode const& service, FieldReader const& read,
                                             std::size_t default_id)
 {
     static Pattern const start(R"((?s)^\s*$|\bstart\b)");
     static Pattern const id_option(R"(--node-id[=\s]+["']?(\d+))");
-    std::string const command = command_text(service.node["entrypoint"], read) + " " +
-                                command_text(service.node["command"], read);
+    std::string const command =
+        command_text(service["entrypoint"], read) + " " + command_text(service["command"], read);
     if (!start.find(command))
         return std::nullopt;
 
-    RedpandaServer server{{.origin = service.node.origin, .has_own_loopback = true}, {}};
+    RedpandaServer server{{.origin = service.origin, .has_own_loopback = true}, {}};
     auto const set = [&](char const* key, std::string const& value) {
-        server.node.settings.push_back({{value, service.node.origin}, key});
+        server.node.settings.push_back({{value, service.origin}, key});
     };
     auto const id = id_option.find(command);
     set("node.id", id ? std::string{(*id)[1]} : std::to_string(default_id));
@@ -63,9 +65,10 @@ std::optional<RedpandaServer> read_redpanda(ComposeService const& service, Field
           "transaction.state.log.min.isr"})
         set(key, "1");
     for (std::string const& address : redpanda_addresses(command, "schema-registry-addr", ":8081"))
-        for (auto const& [published, inner] : service.ports())
-            if (address.ends_with(":" + std::to_string(inner)))
-                server.registry_port = published;
+        if (auto const port = kafka::to_number(address.substr(address.rfind(':') + 1));
+            port && !server.registry_port)
+            server.registry_port =
+                published_service_port(service, static_cast<std::int32_t>(*port));
     return server;
 }
 

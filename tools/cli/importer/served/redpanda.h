@@ -4,7 +4,6 @@
 #include <cstdint>
 #include <optional>
 
-#include "tools/cli/importer/application/compose_service.h"
 #include "tools/cli/importer/yaml/field_reader.h"
 
 namespace odradek::importer {
@@ -14,8 +13,9 @@ struct RedpandaServer {
     std::optional<std::int32_t> registry_port;  // On the host.
 };
 
-// Returns nothing if the service is no Redpanda server. `default_id` is for one without --node-id.
-std::optional<RedpandaServer> read_redpanda(ComposeService const& service, FieldReader const& read,
+// Returns nothing if the resolved service is no Redpanda server. `default_id` is for one without
+// --node-id.
+std::optional<RedpandaServer> read_redpanda(YamlNode const& service, FieldReader const& read,
                                             std::size_t default_id);
 
 bool has_redpanda_image(YamlNode const& service, FieldReader const& read);

@@ -1,26 +1,26 @@
 #include "tools/cli/importer/served/served_import.h"
 
 #include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/base/config/values.h"
-#include "tools/cli/importer/application/container_files.h"
-#include "tools/cli/importer/clients/client_reader.h"
 #include "tools/cli/importer/input/formats.h"
 #include "tools/cli/importer/input/input_error.h"
-#include "tools/cli/importer/input/properties.h"
+#include "tools/cli/importer/input/pattern.h"
 #include "tools/cli/importer/input/read_inputs.h"
+#include "tools/cli/importer/input/secrets.h"
 #include "tools/cli/importer/output/import_report.h"
 #include "tools/cli/importer/output/scenario.h"
-#include "tools/cli/importer/served/redpanda.h"
+#include "tools/cli/importer/served/cluster_definition.h"
+#include "tools/cli/importer/served/compose_override.h"
 #include "tools/cli/importer/served/reported_properties.h"
+#include "tools/cli/importer/served/script_acls.h"
 #include "tools/cli/importer/served/security.h"
-#include "tools/cli/importer/text/properties_reader.h"
-#include "tools/cli/importer/yaml/compose/compose_project.h"
-#include "tools/cli/importer/yaml/compose/compose_reader.h"
-#include "tools/cli/importer/yaml/compose/compose_server.h"
-#include "tools/cli/importer/yaml/compose/properties_source.h"
+#include "tools/cli/importer/served/unused_input.h"
 #include "tools/cli/importer/yaml/deployment.h"
-#include "tools/cli/importer/yaml/topic_script.h"
 
 namespace odradek::importer {
 
@@ -30,6 +30,15 @@ std::int64_t defined_node_id(Settings const& settings)
 {
     std::string const id = last_value_of(settings, "node.id");
     return kafka::to_number(id.empty() ? last_value_of(settings, "broker.id") : id).value_or(0);
+}
+
+// It names the cluster's run folder.
+std::string scenario_name_of_service(std::string const& service)
+{
+    std::string name = "serve";
+    for (std::string const& part : split_at_any(kafka::lower(service.substr(0, 50)), "._-"))
+        name += "-" + part;
+    return name;
 }
 
 Element port_list(std::string key, std::vector<std::int32_t> const& ports)
@@ -48,7 +57,8 @@ Element listener_workloads(ServedListeners const& listeners, ServedSecurity cons
         Element& workload = workloads.add(Element::object(
             name, {Element::text("type", "external"),
                    Element::text("protocol", std::string{name_of(*listener.protocol)}),
-                   Element::text("host", listener.host), port_list("ports", listener.ports)}));
+                   Element::text("host", listener.host)}));
+        workload.add_unless_empty(port_list("ports", listener.ports));
         workload.add_unless_empty(port_list("advertisedPorts", listener.advertised_ports));
         security.add_listener_fields(workload);
     }
@@ -57,140 +67,156 @@ Element listener_workloads(ServedListeners const& listeners, ServedSecurity cons
 
 class ServedClusterImport {
 public:
-    ServedClusterImport(std::vector<std::string> const& files, Environment const& variables)
-        : shell_(variables), first_file_(files.front())
+    ServedClusterImport(ClusterDefinition definition, ServedOptions const& options,
+                        InternalListeners& internal)
+        : definition_(std::move(definition)), options_(options), internal_(internal)
     {
-        if (has_yaml_file_name(first_file_)) {
-            read_compose_files(files);
-            return;
-        }
-        ReadOptions options;
-        options.variables.insert(variables.begin(), variables.end());
-        facts_ = read_inputs(files, options);
-        std::erase_if(facts_.notes, [](Note const& note) { return note.origin.file == "--var"; });
     }
 
     ServedImport finish()
     {
         std::vector<BrokerSource> const brokers = broker_sources();
         if (brokers.empty())
-            refuse({first_file_}, "this file defines no broker",
+            refuse({options_.files.empty() ? "the environment" : options_.files.front()},
+                   "no broker is defined",
                    "pass a scenario, a Compose file, or the server.properties of each broker");
+        ClusterPlan const plan = plan_served_cluster(brokers);
+        ServedListeners listeners =
+            definition_.has_listeners
+                ? served_listeners(brokers, plan.brokers.size(), internal_, ledger_)
+                : ServedListeners{};
+        std::int32_t first_port = 0;
+        if (!options_.hosts.empty() && listeners.size() == 1) {
+            first_port = std::exchange(listeners.begin()->second.ports, {}).front();
+            listeners.begin()->second.advertised_ports.clear();
+        }
+        Ledger unserved;
+        ServedSecurity security =
+            served_security(brokers, listeners, user_scripts(unserved), unserved);
+        add_script_acls(security.section, unserved);
+        Element scenario = make_cluster_scenario(plan);
+        if (!definition_.name.empty())
+            scenario.add(Element::text("name", scenario_name_of_service(definition_.name)));
+        add_reported_properties(scenario, brokers, plan.target.kafka);
+        scenario.add_unless_empty(listener_workloads(listeners, security));
+        scenario.add_unless_empty(registry_service());
+        scenario.add_unless_empty(std::move(security.section));
+        ServedImport result{.scenario = render_document(scenario),
+                            .differences = {},
+                            .key_stores = security.key_stores,
+                            .origin_of =
+                                [scenario](std::string const& pointer) {
+                                    Origin const origin = origin_at(scenario, pointer);
+                                    return origin.file.empty() ? "" : place_of(origin);
+                                },
+                            .name = definition_.name,
+                            .first_port = static_cast<std::uint16_t>(first_port)};
+        result.unused = unused_input(brokers, ledger_, unserved);
+        for (auto const& [reason, subjects] : unserved.differences())
+            for (auto const& [origin, subject] : subjects) {
+                ledger_.difference(origin, subject, reason);
+                result.unserved_security.push_back(subject);
+            }
+        result.differences = difference_messages(ledger_);
+        if (options_.serves_containers)
+            result.compose_override = compose_override(definition_.members, internal_);
+        return result;
+    }
+
+private:
+    ClusterPlan plan_served_cluster(std::vector<BrokerSource> const& brokers)
+    {
+        std::erase_if(facts_.topics, [&](TopicFacts const& topic) {
+            bool const fails = definition_.services && topic.replication_factor &&
+                               topic.replication_factor->value > std::ssize(brokers);
+            if (fails)
+                ledger_.difference(
+                    topic.origin, printable_key(topic.name),
+                    "not created: the command asks for more replicas than there are brokers");
+            return fails;
+        });
         ClusterOptions options;
+        if (!definition_.has_listeners)
+            options.brokers = 3;
         if (take_authorizer() && !brokers.front().setting("zookeeper.connect").empty())
             replace_zookeeper(options);
         ClusterPlan plan = plan_cluster(facts_, options, ledger_);
         std::erase_if(plan.topics, [&](PlannedTopic const& topic) {
             return std::ranges::count(facts_.topics, topic.name, &TopicFacts::name) == 0;
         });
-        ServedListeners const listeners = served_listeners(brokers, plan.brokers.size(), ledger_);
-        ServedSecurity security = served_security(brokers, listeners, scripts_, ledger_);
-        Element scenario = make_cluster_scenario(plan);
-        add_reported_properties(scenario, brokers, plan.target.kafka);
-        scenario.add_unless_empty(listener_workloads(listeners, security));
-        scenario.add_unless_empty(std::move(registry_));
-        scenario.add_unless_empty(std::move(security.section));
-        return {render_document(scenario), difference_messages(ledger_), security.key_stores,
-                [scenario](std::string const& pointer) {
-                    Origin const origin = origin_at(scenario, pointer);
-                    return origin.file.empty() ? "" : place_of(origin);
-                }};
+        return plan;
     }
 
-private:
-    // Like Compose, and unlike `odradek new`, this follows the references to other files.
-    void read_compose_files(std::vector<std::string> const& files)
+    // The commands that create SCRAM users, one on each line.
+    std::string user_scripts(Ledger& unserved) const
     {
-        ReadOptions& options = compose_.emplace(files, shell_, facts_).options;
-        for (auto const& [name, value] : compose_->main.variables)
-            options.variables[name] = value;  // Includes the secrets.
-        Facts unused;
-        FieldReader const read{unused, VariableSyntax::compose, lookup_in(options.variables)};
-        project_ = load_compose_project(compose_->documents, options, read);
-        for (YamlNode const& service : project_["services"].entries()) {
-            for (char const* const field : {"entrypoint", "command"})
-                scripts_ += command_text(service[field], read) + "\n";
-            if (runs_kafka_server(service, read) ||
-                runs_server_from_mounted_file(service, project_["services"], read))
-                add_container(service, read);
-            else if (contains_one_of(read.peek(service["image"]).text, {"schema-registry"}))
-                add_registry(service, first_published_port(ComposeService(service, *compose_)));
-        }
-        if (!containers_.empty() || !add_redpanda_servers(read))
-            read_compose(compose_->documents, options, facts_);
-    }
-
-    bool add_redpanda_servers(FieldReader const& read)
-    {
-        for (YamlNode const& service : project_["services"].entries()) {
-            if (!has_redpanda_image(service, read))
+        static Pattern const unknown(
+            R"((?:SCRAM-SHA\S*|--(?:entity-name|user|add-config)[=\s]\S*)\x01|\s\x01$)");
+        std::string scripts;
+        for (ScriptCommand const& command : definition_.commands) {
+            std::string const text = command.text();
+            if (!contains_one_of(text, {"SCRAM-SHA"}))
                 continue;
-            auto const container = std::make_shared<ComposeService const>(service, *compose_);
-            auto const server = read_redpanda(*container, read, facts_.nodes.size());
-            ledger_.difference(service.origin, service.key,
-                               server
-                                   ? "a Kafka broker with plaintext listeners replaces Redpanda, "
-                                     "whose other settings and HTTP APIs are not served"
-                                   : "its rpk commands are not run");
-            if (!server)
-                continue;
-            containers_[service.origin].container = container;
-            facts_.nodes.push_back(server->node);
-            if (server->registry_port)
-                add_registry(service, server->registry_port);
+            if (unknown.occurs_in(text) || contains_one_of(text, {"--delete-config"}))
+                unserved.difference(
+                    command.origin, "SCRAM users",
+                    "not applied: the command removes a user, or has an unknown value");
+            else
+                scripts += text + "\n";
         }
-        return !facts_.nodes.empty();
+        return scripts;
     }
 
-    void add_container(YamlNode const& service, FieldReader const& read)
+    void add_script_acls(Element& security, Ledger& unserved)
     {
-        BrokerSource& source = containers_[service.origin];
-        source.container = std::make_shared<ComposeService const>(service, *compose_);
-        source.family = identify_image(read.peek(service["image"]).text).family;
-        source.variables = source.container->file_variables;
-        for (YamlNode const& variable : service["environment"].children)
-            source.variables[variable.key] = read.peek(variable).text;
-        for (std::string const& file : source.container->env_files) {
-            Settings& settings = compose_->options.env_files[file] =
-                parse_env_file(load_input(file).text, {file, 1}, BareNames::keep);
-            std::erase_if(settings, [](auto& one) { return one.reason == inherited_variable; });
-        }
-        std::string const mounted = mounted_server_file(service, read);
-        std::string const file = compose_->host_path(service, mounted);
-        std::vector<SpringDocument> unused;
-        if (!mounted.empty() && is_present(file) && mounted_files_.insert(file).second)
-            read_properties_text({Origin{file, 1}, load_input(file).text}, compose_->options,
-                                 facts_, unused);
+        auto const list = std::ranges::find(security.children, "acls", &Element::key);
+        for (ScriptCommand const& command : definition_.commands)
+            if (auto const acls = acls_of_command(command); !acls)
+                unserved.difference(
+                    command.origin, "kafka-acls",
+                    "not applied: it is not an unconditional --add with known values");
+            else if (list != security.children.end())
+                list->children.insert(list->children.end(), acls->begin(), acls->end());
+            else if (!acls->empty())
+                ledger_.difference(command.origin, "kafka-acls",
+                                   "it fails in Kafka too, because the brokers have no authorizer");
     }
 
-    static std::optional<std::int32_t> first_published_port(ComposeService const& service)
+    Element registry_service() const
     {
-        auto const ports = service.ports();
-        return ports.empty() ? std::nullopt : std::optional<std::int32_t>{ports.begin()->first};
+        Element services = Element::object("services");
+        if (auto const& port = definition_.registry_port)
+            services
+                .add(Element::object("schema-registry", {Element::text("type", "schema-registry"),
+                                                         Element::number("port", port->value)}))
+                .origin = port->origin;
+        return services;
     }
 
-    void add_registry(YamlNode const& service, std::optional<std::int32_t> port)
+    void attach_container(BrokerSource& broker) const
     {
-        if (!registry_.children.empty() || !port)
-            return ledger_.difference(service.origin, service.key,
-                                      "not served: only one registry with a published port is");
-        Element& registry = registry_.add(
-            Element::object("schema-registry", {Element::text("type", "schema-registry"),
-                                                Element::number("port", *port)}));
-        registry.origin = service.origin;
+        for (std::string const& name : definition_.members)
+            if (YamlNode const& service = (*definition_.services)[name];
+                service.origin == broker.origin && service.origin.column == broker.origin.column) {
+                broker.container = &service;
+                broker.family = identify_image(service["image"].text).family;
+                broker.variables.clear();
+                for (YamlNode const& variable : service["environment"].children)
+                    broker.variables[variable.key] = variable.text;
+            }
     }
 
     std::vector<BrokerSource> broker_sources() const
     {
         std::vector<BrokerSource> brokers;
+        BrokerSource const on_host{.variables = options_.variables};
         for (NodeFacts const& node : facts_.nodes) {
             if (last_value_of(node.settings, "process.roles") == "controller")
                 continue;
-            auto const found = containers_.find(node.origin);
-            BrokerSource& broker = brokers.emplace_back(
-                found != containers_.end() ? found->second : BrokerSource{{}, {}, nullptr, shell_});
+            BrokerSource& broker = brokers.emplace_back(on_host);
             broker.origin = node.origin;
             broker.settings = node.settings;
+            attach_container(broker);
         }
         std::ranges::stable_sort(
             brokers, {}, [](BrokerSource const& one) { return defined_node_id(one.settings); });
@@ -223,29 +249,84 @@ private:
         options.controllers = 1;
     }
 
-    Environment const& shell_;
-    std::string first_file_;
-    Facts facts_;
+    ClusterDefinition definition_;
+    Facts& facts_{definition_.facts};
+    ServedOptions const& options_;
+    InternalListeners& internal_;
     Ledger ledger_;
-    std::optional<ComposeFiles> compose_;
-    YamlNode project_;
-    std::map<Origin, BrokerSource> containers_;
-    std::set<std::string> mounted_files_;
-    std::string scripts_;
-    Element registry_{Element::object("services")};
 };
+
+// An unset variable is empty, as in Compose, which often is the reason for an invalid setting.
+void name_unset_variables(cli::UserError& error, ResolvedProject const& project)
+{
+    std::set<std::string> names;
+    for (auto const& [service, unset] : project.unset_variables)
+        names.insert(unset.begin(), unset.end());
+    if (!names.empty() && error.code == cli::ExitCode::invalid)
+        error.suggestion +=
+            fmt::format("{}pass the unset variables with --var: {}",
+                        error.suggestion.empty() ? "" : "; ", fmt::join(names, ", "));
+}
+
+std::vector<ServedImport> import_compose_clusters(ServedOptions const& options)
+{
+    Facts notes;
+    ResolvedProject const project(ComposeFiles(
+        {options.files, options.profiles, options.env_files, options.variables}, notes));
+    InternalListeners internal{options.serves_containers, options.hosts};
+    for (YamlNode const& service : project.services.children)
+        for (YamlNode const& port : service["ports"].children)
+            if (auto const number = kafka::to_number(port["published"].text))
+                internal.taken_ports.insert(static_cast<std::int32_t>(*number));
+    std::vector<ServedImport> clusters;
+    try {
+        for (ClusterDefinition& definition : compose_definitions(project, notes, options))
+            clusters.push_back(
+                ServedClusterImport(std::move(definition), options, internal).finish());
+    } catch (cli::UserError& error) {
+        name_unset_variables(error, project);
+        throw;
+    }
+    return clusters;
+}
+
+ClusterDefinition properties_definition(ServedOptions const& options)
+{
+    ReadOptions read;
+    read.variables.insert(options.variables.begin(), options.variables.end());
+    ClusterDefinition definition{.facts = read_inputs(options.files, read)};
+    std::erase_if(definition.facts.notes,
+                  [](Note const& note) { return note.origin.file == "--var"; });
+    return definition;
+}
 
 }  // namespace
 
 bool is_cluster_definition(std::string const& file)
 {
-    return file.ends_with(".yaml") || file.ends_with(".yml") || file.ends_with(".properties");
+    static Pattern const extension(R"((?i)\.(?:ya?ml|properties)$)");
+    return extension.occurs_in(file);
 }
 
-ServedImport import_served_cluster(std::vector<std::string> const& files,
-                                   std::map<std::string, std::string> const& variables)
+std::vector<ServedImport> import_served_clusters(ServedOptions options)
 {
-    return ServedClusterImport(files, variables).finish();
+    if (!options.files.empty() && has_yaml_file_name(options.files.front()))
+        return import_compose_clusters(options);
+    if (!options.profiles.empty() || !options.services.empty() || options.serves_containers)
+        throw cli::usage_error("--profile, --service and --containers need a Compose file",
+                               "name it after `serve`");
+    Environment from_files;
+    UnsetReferences unset;
+    for (std::string const& file : options.env_files)
+        read_dotenv(file, options.variables, from_files, unset);
+    options.variables.merge(from_files);
+    std::optional<ClusterDefinition> definition = options.files.empty()
+                                                      ? environment_definition(options.variables)
+                                                      : properties_definition(options);
+    if (!definition)
+        return {};
+    InternalListeners none;
+    return {ServedClusterImport(std::move(*definition), options, none).finish()};
 }
 
 }  // namespace odradek::importer

@@ -1,0 +1,56 @@
+#include "tools/cli/importer/served/unused_input.h"
+
+#include <algorithm>
+
+#include "tools/cli/importer/input/pattern.h"
+#include "tools/cli/importer/input/secrets.h"
+
+namespace odradek::importer {
+
+static bool is_ignored_input(Ledger const& ledger, Origin const& origin, std::string const& subject)
+{
+    auto const found = ledger.entries().find({origin, subject});
+    return found != ledger.entries().end() && found->second.status == Note::Kind::ignored;
+}
+
+Words unused_input(std::vector<BrokerSource> const& brokers, Ledger const& ledger, Ledger& unserved)
+{
+    static Pattern const security(R"((?:listener\.name|ssl|sasl|principal)\.)");
+    std::set<std::string> names;
+    std::set<std::string> mounts;
+    std::set<std::string> used_mounts;  // One broker's file serves for the others.
+    for (BrokerSource const& broker : brokers) {
+        for (Setting const& setting : broker.settings) {
+            if (broker.used->settings.contains(setting.key) ||
+                broker.used->variables.contains(setting.spelling) ||
+                !is_ignored_input(ledger, setting.origin, input_key(setting)))
+                continue;
+            if (security.starts(setting.key))
+                unserved.difference(setting.origin, input_key(setting),
+                                    "this security setting is not served");
+            else
+                names.insert(input_key(setting));
+        }
+        if (broker.container == nullptr)
+            continue;
+        YamlNode const& service = *broker.container;
+        for (YamlNode const& variable : service["environment"].children)
+            if (!broker.used->variables.contains(variable.key) &&
+                std::ranges::count(broker.settings, variable.key, &Setting::spelling) == 0 &&
+                (!variable.reported || is_ignored_input(ledger, variable.origin, variable.path) ||
+                 is_ignored_input(ledger, variable.origin, variable.key)))
+                names.insert(printable_key(variable.key));
+        for (YamlNode const& mount : service["volumes"].children)
+            (mount.reported ? used_mounts : mounts).insert(mount["target"].text);
+        for (YamlNode const& port : service["ports"].children)
+            if (!port.reported)
+                names.insert("port " +
+                             printable_key(port["published"].otherwise(port["target"]).text));
+    }
+    for (std::string const& target : mounts)
+        if (!used_mounts.contains(target))
+            names.insert("mount " + printable_key(target));
+    return {names.begin(), names.end()};
+}
+
+}  // namespace odradek::importer
