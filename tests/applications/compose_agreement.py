@@ -1,4 +1,4 @@
-"""Programs get the arguments and variables that `docker compose config` prints.
+"""`test` and `serve` find the arguments and variables that `docker compose config` prints.
 
 The projects are generated from seeds. Compose only reads their files, and needs no engine.
 """
@@ -18,6 +18,17 @@ SHOW = """#!/bin/sh
 cat /proc/$$/environ >"$RESULTS/$HOSTNAME.env"
 printf '%s\\0' first "$@" >"$RESULTS/$HOSTNAME.arguments"
 exec sleep 999
+"""
+# `serve` reads this script instead of running it. An ACL can carry any text to the scenario.
+SHOWN = [*NAMES, "X_F", "X_TYPED"]
+SHOW_IN_ACL = """#!/bin/sh
+all=
+for word in "$@"; do all="$all<$word>"; done
+kafka-acls --add --allow-principal User:a --group "$all[%s]"
+""" % "|".join(f"${{{name}-unset}}" for name in SHOWN)
+BROKER = """  kafka: {image: apache/kafka:4.1.0, environment: [KAFKA_NODE_ID=1,
+    "KAFKA_PROCESS_ROLES=broker,controller", KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1,
+    KAFKA_AUTHORIZER_CLASS_NAME=org.apache.kafka.metadata.authorizer.StandardAuthorizer]}
 """
 
 
@@ -44,6 +55,11 @@ class Project:
                                             f"{name}: {value} # note", name]))
         return self.draws.choice(["\n", "\n", "\r\n"]).join([*lines, ""])
 
+    def raw_env_file(self):
+        return "".join(self.draws.choice([f" {name}={self.text(ESCAPES[:6])} # a\n",
+                                          f"{name}='{self.text()}'\n#a\n", f"{name}\n"])
+                       for name in self.some(NAMES[:3]))
+
     def environment(self, bare_names):
         values = {name: self.text(['"', "\\", "\n"]) for name in self.some(NAMES)}
         bare = [name for name in self.some(bare_names, 1) if name not in values]
@@ -57,9 +73,11 @@ class Project:
         words = [self.text() for _ in range(3)]
         line = f"""{words[0]} "{words[1]}" '{words[2]}' a\\ b""" + self.draws.choice(["", " && c"])
         tag = self.draws.choice(["", "", "!override " if is_override else ""])
+        env_file = self.draws.choice(["a.env", "[b.env, c.env]",
+                                      "[b.env, {path: raw.env, format: raw}]"])
         optional = [f"environment: {tag}{self.environment(NAMES[3:])}",
                     f"command: {json.dumps(self.draws.choice([words, line]))}",
-                    f"env_file: {tag}{self.draws.choice(['a.env', '[b.env, c.env]'])}"]
+                    f"env_file: {tag}{env_file}"]
         return "{" + ", ".join([*fields, *self.draws.sample(optional, 2)]) + "}"
 
     def files(self):
@@ -77,28 +95,66 @@ class Project:
             "base/common.yaml": services(base=self.service("build: ..")),
             "sub/compose.yaml": services(g=self.service("build: ..")),
             "sub/.env": self.env_file(NAMES),
+            self.draws.choice(["unused.env", "unused.env", "own.env"]): self.env_file(NAMES),
             ".env": self.env_file(NAMES) + self.draws.choice(["", "COMPOSE_PROFILES=x,jobs\n"])}
         for folder in "", "base/", "sub/":
+            files[f"{folder}raw.env"] = self.raw_env_file()
             for name in "abc":
                 files[f"{folder}{name}.env"] = self.env_file([*NAMES[:3], "X_F", "2FA"], ESCAPES)
         return files
 
 
-def compare(compose, program, folder, seed):
-    """Returns the number of services."""
-    files = Project(seed).files()
+def write_project(folder, files):
     for name, text in files.items():
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / name).write_text(text)
-    named = ["compose.yaml", "dev.yml"] if "dev.yml" in files else []
-    options = [f"--file={name}" for name in named]
+
+
+def resolved_services(compose, folder, options, shell):
     done = subprocess.run([compose, *options, "config", "--format=json"],
-                          env={"HOME": str(folder), "DOCKER_HOST": "unix://no-engine"},
+                          env={"HOME": str(folder), "DOCKER_HOST": "unix://no-engine", **shell},
                           cwd=folder, text=True, capture_output=True, check=False)
-    assert done.returncode == 0, (seed, done.stderr)
-    services = json.loads(done.stdout.replace("$$", "$"))["services"]
+    assert done.returncode == 0, (folder, done.stderr)
+    return json.loads(done.stdout.replace("$$", "$"))["services"]
+
+
+def compare_served(compose, program, folder, seed):
+    """Unlike `test`, `serve` also has the shell's variables. Returns the number of services."""
+    project = Project(seed)
+    files = project.files()
+    write_project(folder, files | {"show": SHOW_IN_ACL,
+                                   "compose.yaml": files["compose.yaml"] + BROKER})
+    shell = {name: project.text() for name in project.some(NAMES, 2)}
+    named = ["compose.yaml", "dev.yml"] if "dev.yml" in files else []
+    options = ["--env-file=own.env"] * ("own.env" in files) + project.some(["--profile=jobs"], 1)
+    services = resolved_services(compose, folder,
+                                 [*(f"--file={name}" for name in named), *options], shell)
+    del services["kafka"]
+    done = subprocess.run([program, "serve", *(named or ["compose.yaml"]), *options, "--port=0",
+                           "--", "/bin/true"], env=shell,
+                          cwd=folder, text=True, capture_output=True, check=False)
+    assert done.returncode == 2, (seed, done.stdout, done.stderr)
+    scenario = json.loads(next(folder.glob("out/*/latest/scenario.json")).read_text())
+    got = sorted(acl["group"] for acl in scenario["security"]["acls"])
+    wanted = []
+    for service in services.values():
+        values = [service.get("environment", {}).get(name) for name in SHOWN]
+        wanted.append("".join(f"<{word}>" for word in service["command"] or []) + "[" +
+                      "|".join("unset" if value is None else value for value in values) + "]")
+    assert got == sorted(wanted), (seed, set(got) - set(wanted), set(wanted) - set(got))
+    return len(services)
+
+
+def compare_tested(compose, program, folder, seed):
+    """Returns the number of services."""
+    files = Project(seed).files()
+    write_project(folder, files)
+    named = ["compose.yaml", "dev.yml"] if "dev.yml" in files else []
+    options = ["--env-file=own.env"] * ("own.env" in files)
+    services = resolved_services(compose, folder,
+                                 [*(f"--file={name}" for name in named), *options], {})
     done = subprocess.run([program, "test", *(named or ["compose.yaml"]), "--allow-programs",
-                           "--env", f"RESULTS={folder}"],
+                           *options, "--env", f"RESULTS={folder}"],
                           cwd=folder, text=True, capture_output=True, check=False)
     assert done.returncode == 2, (seed, done.stdout, done.stderr)
     assert {file.name[0] for file in folder.glob("*.arguments")} == set(services), seed
@@ -122,7 +178,8 @@ class Agreement:
             "micromamba", "create", "--yes", "--quiet", "--override-channels", "--channel",
             "conda-forge", "--prefix", folder / "env", "--no-deps", "docker-compose=5"))
         count = sum(compare(tools / "env/bin/docker-compose", Path(launcher.program).resolve(),
-                            launcher.folder / str(seed), seed)
+                            launcher.folder / f"{compare.__name__}-{seed}", seed)
+                    for compare in (compare_tested, compare_served)
                     for seed in range(10 if arguments.short else 100))
         return f"{count} services agree"
 
