@@ -8,13 +8,20 @@
 
 namespace odradek::kafka {
 
-std::string ErrorPathCell::name() const
+std::string ErrorPathCell::row() const
 {
-    std::string word = operation;
+    return occurrence == 1 ? operation : fmt::format("{} #{}", operation, occurrence);
+}
+
+std::string ErrorPathCell::row_name() const
+{
+    std::string word = row();
     std::ranges::replace_if(
         word, [](char c) { return c == ' ' || c == ':'; }, '-');
-    return fmt::format("{}:{}:{}", program, word, fault_name());
+    return program + ":" + word;
 }
+
+std::string ErrorPathCell::name() const { return row_name() + ":" + fault_name(); }
 
 std::string ErrorPathCell::description() const
 {
@@ -29,7 +36,7 @@ std::string ErrorPathCell::description() const
         return "it restarts while the leader of its input is down";
     if (fault == OperationFault::killed_before && operation.ends_with(" connection"))
         return fmt::format("it restarts while `{}` fails", operation);
-    return fmt::format(fmt::runtime(texts.at(static_cast<std::size_t>(fault))), operation);
+    return fmt::format(fmt::runtime(texts.at(static_cast<std::size_t>(fault))), row());
 }
 
 bool ErrorPathCell::matches(std::string_view pattern) const

@@ -40,6 +40,14 @@ struct ErrorPathCell {
     // To a persistent fault.
     enum class Reaction : std::uint8_t { none, gave_up, exited, retrying };
 
+    // The check that would notice if the operation never happened.
+    enum class Check : std::uint8_t {
+        none,
+        count,   // The operation has a constant number of successes for each input.
+        flow,    // A flow or a caller depends on it.
+        others,  // It has no effect of its own, or belongs to the handling of another's error.
+    };
+
     std::string program;
     std::string operation;  // "produce orders", "db INSERT parcels"
     OperationFault fault{};
@@ -50,8 +58,18 @@ struct ErrorPathCell {
     std::uint64_t attempts{0};
     sim::Instant begin{};
     sim::Instant end{};
-    std::string error_line{};  // The last one that the program printed during the fault.
+    std::string error_line{};     // The last one that the program printed during the fault.
+    std::uint64_t occurrence{1};  // Among the requests or records for one input.
+    std::string server{};
+    std::string form{};  // Set if it is a part of the operation's name.
+    // If it gave up on the first input and went on with others, the attempts for that input.
+    std::uint64_t input_attempts{0};
+    Check check{};
+    std::string doubt{};  // Why the recovery does not prove that no work was dropped.
+    std::vector<std::string> dropped{};  // The rows that fell short, as "PROGRAM:OPERATION".
 
+    std::string row() const;       // "cache set #2"
+    std::string row_name() const;  // "worker:cache-set-#2"
     char const* fault_name() const
     {
         return operation_fault_names.at(static_cast<std::size_t>(fault));
@@ -65,6 +83,7 @@ struct ErrorPathCell {
 inline constexpr std::array cell_progress_names{"waiting",  "not-reached", "met",
                                                 "injected", "healed",      "recovered"};
 inline constexpr std::array cell_reaction_names{"none", "gave-up", "exited", "retrying"};
+inline constexpr std::array cell_check_names{"none", "count", "flow", "others"};
 
 struct ErrorPathResult {
     std::vector<ErrorPathCell> cells;

@@ -69,15 +69,50 @@ void TestedSystem::stop_inputs() const
     close_idle_producers(context.cluster);
 }
 
+std::uint64_t TestedSystem::inputs_sent() const
+{
+    Situation const cluster = context.cluster.situation();
+    std::uint64_t count = 0;
+    for (HttpCaller const& caller : callers)
+        count += caller.history().inputs.size();
+    for (Roster::Client const& client : cluster.roster.plans())
+        if (std::holds_alternative<ProducerWorkload>(cluster.workload(client).is))
+            count += cluster.engine.process(client.node).as<Producer>()->next_number();
+    return count;
+}
+
+std::uint64_t TestedSystem::failed_inputs(sim::Instant since) const
+{
+    std::uint64_t count = context.observer.flows().abandoned_inputs(since);
+    for (HttpCaller const& caller : callers)
+        for (InputResult const& call : caller.history().inputs)
+            count += call.begin >= since && !call.has_succeeded() ? 1U : 0U;
+    return count;
+}
+
+bool TestedSystem::is_blocked(sim::Instant since) const
+{
+    return std::ranges::any_of(outcomes_since(*this, since), [](auto const& counts) {
+        return counts.total() != 0 && counts.succeeded() == 0;
+    });
+}
+
 void InputRounds::send(TestedSystem const& system, std::uint64_t inputs)
 {
-    resume_producers(system.context, system.instances, inputs);
-    resume_callers(system.context, system.callers, inputs, rounds_++);
+    std::optional<Rate> rate;
+    if (std::exchange(plan_.is_burst, false))
+        rate = Rate{1, 1_ms};
+    resume_producers(system.context, system.instances, inputs, rate);
+    resume_callers(system.context, system.callers, inputs, rounds_++, rate);
+    steps_ += inputs;
     round_begin_ = last_sent_ = system.context.now();
 }
 
-void InputRounds::begin(ProgramContext const& context)
+void InputRounds::begin(ProgramContext const& context) { begin(context, Plan{}); }
+
+void InputRounds::begin(ProgramContext const& context, Plan plan)
 {
+    plan_ = plan;
     begin_ = context.now();
     needs_round_ = true;
 }
@@ -97,9 +132,9 @@ InputRounds::State InputRounds::advance(TestedSystem const& system)
         return State::running;
     }
     if (std::exchange(needs_round_, false))
-        send(system, recovery_round_size(scenario));
+        send(system, plan_.inputs != 0 ? plan_.inputs : recovery_round_size(scenario));
     sim::Duration const waited = now - last_sent_;
-    if (waited < 2_s || !context.observer.progress().is_cluster_healthy())
+    if (waited < plan_.least_wait || !context.observer.progress().is_cluster_healthy())
         return State::running;
     // A program can also make its own inputs, for ever.
     if (!context.observer.flows().has_outputs(last_sent_, last_sent_ + commit_time)) {
@@ -118,9 +153,7 @@ InputRounds::State InputRounds::advance(TestedSystem const& system)
 bool InputRounds::has_succeeded(TestedSystem const& system) const
 {
     if (baseline_ && baseline_->has_failures)
-        return std::ranges::all_of(outcomes_since(system, begin_), [](auto const& counts) {
-            return counts.total() == 0 || counts.succeeded() != 0;
-        });
+        return !system.is_blocked(begin_);
     return std::ranges::none_of(outcomes_since(system, round_begin_), has_failed_input);
 }
 

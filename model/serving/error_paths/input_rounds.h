@@ -19,15 +19,28 @@ struct TestedSystem {
     bool is_up() const;
     bool is_sending() const;
     void stop_inputs() const;
+    std::uint64_t inputs_sent() const;
+    // The inputs that were refused, became dead letters, or need no output for another reason.
+    std::uint64_t failed_inputs(sim::Instant since) const;
+    // True if a flow or an HTTP workload has had inputs, but no success.
+    bool is_blocked(sim::Instant since) const;
 };
 
 class InputRounds {
 public:
     enum class State : std::uint8_t { running, recovered, timed_out };
 
+    struct Plan {
+        std::uint64_t inputs{0};  // From each sender; 0 for the usual number.
+        bool is_burst{false};
+        sim::Duration least_wait{2'000'000'000};  // After the last input.
+    };
+
     void send(TestedSystem const& system, std::uint64_t inputs);
     void begin(ProgramContext const& context);
-    State advance(TestedSystem const& system);  // Call once per second, after begin().
+    void begin(ProgramContext const& context, Plan plan);
+    std::uint64_t steps() const { return steps_; }  // The inputs from each sender so far.
+    State advance(TestedSystem const& system);      // Call once per second, after begin().
     // The rounds since begin() had no fault. Later ones must do as well.
     void set_baseline(TestedSystem const& system);
     bool awaits_commit(ProgramContext const& context) const;
@@ -42,7 +55,9 @@ private:
     bool has_succeeded(TestedSystem const& system) const;
 
     std::optional<Baseline> baseline_;
+    Plan plan_;
     std::uint64_t rounds_{0};
+    std::uint64_t steps_{0};
     bool needs_round_{false};
     sim::Instant begin_;
     sim::Instant round_begin_;

@@ -3,7 +3,10 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
+
+#include "sim/trace/digest.h"
 
 namespace odradek::kafka::serving {
 
@@ -22,15 +25,39 @@ struct ProgramOperation {
         kafka_connection,
     };
 
+    // In a transaction of Kafka.
+    enum class TransactionRole : std::uint8_t { none, member, commit, abort };
+
     std::string name;
     Kind kind{};
     bool is_http{false};
+    // The request without its values: the words of a statement, or of a key. Can be empty.
+    std::string form{};
+    std::vector<std::uint64_t> contents{0};  // A hash of the request, or of each of its records.
+    TransactionRole role{};
+    std::string server{"Kafka"};
 
+    bool is_group_commit() const { return kind == Kind::commit && role == TransactionRole::none; }
     bool is_connection() const { return kind >= Kind::service_connection; }
 };
 
 // A request can have several, such as one for each topic.
 using ProgramOperations = std::vector<ProgramOperation>;
+
+// The operation changes something outside its program.
+constexpr bool has_effect(ProgramOperation::Kind kind)
+{
+    using enum ProgramOperation::Kind;
+    return kind == produce || kind == unacknowledged_produce || kind == write || kind == call ||
+           kind == uncommitted_write;
+}
+
+inline std::uint64_t content_hash(std::string_view bytes)
+{
+    sim::Digest digest;
+    digest.add(bytes);
+    return digest.low();
+}
 
 inline constexpr char const* kafka_connection_name = "Kafka connection";
 

@@ -8,17 +8,26 @@ namespace odradek::kafka::serving {
 
 using namespace sim::literals;
 
-static void count_attempt(ProgramContext const& context, OperationFaults::Aimed& aimed,
-                          ProgramExchange const& exchange)
+void OperationFaults::Attempts::add(sim::Instant now)
 {
-    if (aimed.attempts++ == 0) {
-        aimed.first = aimed.last = context.now();
+    if (count++ == 0)
+        first = last = now;
+    longest_gap = std::max(longest_gap, now - last);
+    last = now;
+}
+
+static void count_attempt(ProgramContext const& context, OperationFaults::Aimed& aimed,
+                          ProgramExchange const& exchange, ProgramOperation const& operation)
+{
+    if (aimed.all.count == 0) {
+        aimed.first_content = operation.contents.empty() ? 0 : operation.contents.front();
         aimed.client = exchange.client;
         aimed.broker = exchange.broker;
         context.wake_after({});  // The tester acts before the program continues.
     }
-    aimed.longest_gap = std::max(aimed.longest_gap, context.now() - aimed.last);
-    aimed.last = context.now();
+    aimed.all.add(context.now());
+    for (std::uint64_t const content : operation.contents)
+        aimed.by_content[content].add(context.now());
 }
 
 std::string const& program_of_client(Cluster const& cluster, std::uint32_t client)
@@ -26,17 +35,25 @@ std::string const& program_of_client(Cluster const& cluster, std::uint32_t clien
     return cluster.scenario().workloads[cluster.situation().roster.plans()[client].workload].name;
 }
 
-Interception OperationFaults::on_request(ProgramContext const& context,
-                                         ProgramExchange const& request)
+Interception OperationFaults::on_request(ProgramContext const& context, ProgramExchange request)
 {
     if (silenced_.contains(request.link))
         return Interception::drop;
     std::string const& program = program_of_client(context.cluster, request.client);
     Interception result = Interception::pass;
+    bool const is_continuation = !pending_[request.link].empty();
+    if (is_counting_) {
+        for (ProgramOperation& operation : request.operations)
+            operation.name = names_.observe(program, operation).value_or("");
+        std::erase_if(request.operations, [](auto const& one) { return one.name.empty(); });
+    }
     for (ProgramOperation const& operation : request.operations) {
         Key const key{program, operation.name};
         Usage& usage = usage_[key];
-        usage.order = usage.kinds.empty() ? usage_.size() : usage.order;
+        if (usage.kinds.empty())
+            usage.order = ++last_order_;
+        if (usage.count == 0)
+            usage.sample = operation;
         usage.kinds.insert(operation.kind);
         usage.clients.insert(request.client);
         usage.has_fetches |= request.is_fetch;
@@ -46,7 +63,35 @@ Interception OperationFaults::on_request(ProgramContext const& context,
             if (aimed.key == key)
                 result = std::max(result, intercept(context, aimed, request, operation));
     }
+    if (is_counting_)
+        count_successes(program, request, result, is_continuation);
     return result;
+}
+
+void OperationFaults::count_successes(std::string const& program, ProgramExchange const& request,
+                                      Interception decision, bool is_continuation)
+{
+    ProgramOperations passed;
+    for (ProgramOperation const& operation : request.operations) {
+        // A broker refuses only the records for the failing topic.
+        bool const is_other_topic = decision == Interception::refuse && !request.link.is_stream &&
+                                    !refuses({program, operation.name});
+        if (!operation.is_connection() && (decision == Interception::pass || is_other_topic)) {
+            successes_.add(program, request.client, operation);
+            passed.push_back(operation);
+        }
+    }
+    // The rest of a request, such as its body, can follow in a separate write.
+    if (request.link.is_stream && (!passed.empty() || !is_continuation))
+        latest_[request.link] = std::move(passed);
+}
+
+void OperationFaults::on_error(ProgramContext const& context, ProgramExchange const& response)
+{
+    std::string const& program = program_of_client(context.cluster, response.client);
+    for (ProgramOperation const& operation :
+         response.link.is_stream ? std::exchange(latest_[response.link], {}) : response.operations)
+        successes_.remove(program, response.client, operation);
 }
 
 Interception OperationFaults::intercept(ProgramContext const& context, Aimed& aimed,
@@ -55,16 +100,20 @@ Interception OperationFaults::intercept(ProgramContext const& context, Aimed& ai
 {
     // Each new connection can cost a process of the database, so the later attempts fail slowly.
     constexpr std::uint64_t quick_failures = 40;
+    aimed.passed += std::max<std::size_t>(operation.contents.size(), 1);
+    if (aimed.passed < aimed.occurrence)
+        return Interception::pass;
+    aimed.link = request.link;
     if (aimed.fault == OperationFault::response_lost || aimed.fault == OperationFault::killed_after)
         return Interception::pass;
     // Other requests may overtake the one that waits for the kill, but its retry must not.
-    if (aimed.fault == OperationFault::killed_before && aimed.attempts != 0 && is_awaited())
+    if (aimed.fault == OperationFault::killed_before && aimed.all.count != 0 && is_awaited())
         return Interception::pass;
     // A fetch shows the leader of the program's input.
     if (aimed.fault == OperationFault::leader_lost && operation.is_connection() &&
         !request.is_fetch)
         return Interception::pass;
-    count_attempt(context, aimed, request);
+    count_attempt(context, aimed, request, operation);
     if (aimed.fault == OperationFault::leader_lost)
         return Interception::pass;
     if (aimed.fault != OperationFault::fails)
@@ -73,8 +122,8 @@ Interception OperationFaults::intercept(ProgramContext const& context, Aimed& ai
         silence(request.link, context.wake_after(1_s));
     if (operation.is_http || operation.kind <= ProgramOperation::Kind::commit)
         return Interception::refuse;
-    return aimed.attempts <= quick_failures ? Interception::disconnect
-                                            : silence(request.link, context.wake_after(4_s));
+    return aimed.all.count <= quick_failures ? Interception::disconnect
+                                             : silence(request.link, context.wake_after(4_s));
 }
 
 Interception OperationFaults::on_response(ProgramContext const& context,
@@ -90,9 +139,10 @@ Interception OperationFaults::on_response(ProgramContext const& context,
         pending_[response.link].erase(key);
         for (Aimed& aimed : aimed_)
             if (bool const kills = aimed.fault == OperationFault::killed_after;
-                aimed.key == key && aimed.attempts == 0 &&
+                aimed.key == key && aimed.all.count == 0 &&
+                (aimed.occurrence == 1 || aimed.link == response.link) &&
                 (kills || aimed.fault == OperationFault::response_lost)) {
-                count_attempt(context, aimed, response);
+                count_attempt(context, aimed, response, operation);
                 return kills ? silence(response.link) : Interception::disconnect;
             }
     }
@@ -104,7 +154,9 @@ void OperationFaults::on_closed(ProgramLink link, OperationFault fault)
     // A client may say goodbye before it closes a connection.
     if (fault != OperationFault::hangs || pending_[link].size() > 1)
         for (Key const& key : pending_[link])
-            usage_.at(key).met.insert(fault);
+            if (auto const found = usage_.find(key); found != usage_.end())
+                found->second.met.insert(fault);
+    latest_.erase(link);
     pending_.erase(link);
     silenced_.erase(link);
 }
@@ -121,8 +173,13 @@ ProgramOperations OperationFaults::pending(ProgramLink link) const
 bool OperationFaults::refuses(Key const& key) const
 {
     return std::ranges::any_of(aimed_, [&](Aimed const& aimed) {
-        return aimed.attempts != 0 && aimed.key == key && aimed.fault == OperationFault::fails;
+        return aimed.all.count != 0 && aimed.key == key && aimed.fault == OperationFault::fails;
     });
+}
+
+void OperationFaults::aim(Key key, OperationFault fault, std::uint64_t occurrence)
+{
+    aimed_.push_back({std::move(key), fault, occurrence});
 }
 
 Interception OperationFaults::silence(ProgramLink link, sim::Instant until)
@@ -158,6 +215,26 @@ void OperationFaults::reset_counts()
 {
     for (auto& [key, usage] : usage_)
         usage.count = 0;
+}
+
+void OperationFaults::learn_paths()
+{
+    names_.learn_paths();
+    for (auto const& [key, usage] : std::exchange(usage_, {})) {
+        auto const [entry, is_new] = usage_.try_emplace(
+            {key.first, usage.sample.is_http ? names_.with_ids(key.second) : key.second}, usage);
+        if (is_new)
+            continue;
+        entry->second.order = std::min(entry->second.order, usage.order);
+        entry->second.count += usage.count;
+        entry->second.clients.insert(usage.clients.begin(), usage.clients.end());
+    }
+}
+
+void OperationFaults::learn_forms(std::uint64_t inputs)
+{
+    for (Key const& key : names_.learn_forms(inputs))
+        usage_.at(key).count = 0;
 }
 
 }  // namespace odradek::kafka::serving

@@ -5,13 +5,14 @@
 #include <compare>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "model/serving/error_paths/cell.h"
-#include "model/serving/error_paths/operation.h"
+#include "model/serving/error_paths/success_counts.h"
 #include "model/serving/programs/program_context.h"
 
 namespace odradek::kafka::serving {
@@ -34,7 +35,7 @@ struct ProgramExchange {
 
 class OperationFaults {
 public:
-    using Key = std::pair<std::string, std::string>;  // The program and the operation.
+    using Key = OperationKey;
 
     struct Usage {
         std::set<ProgramOperation::Kind> kinds;  // A write can be in a transaction, or not.
@@ -43,26 +44,46 @@ public:
         std::set<std::uint32_t> clients;
         std::set<OperationFault> met;  // By any fault.
         bool has_fetches{false};
+        ProgramOperation sample;
+
+        ProgramOperation::Kind kind() const { return *kinds.begin(); }
+    };
+    struct Attempts {
+        std::uint64_t count{0};
+        sim::Instant first{};
+        sim::Instant last{};
+        sim::Duration longest_gap{};
+
+        void add(sim::Instant now);
     };
     struct Aimed {
         Key key;
         OperationFault fault{};
-        std::uint64_t attempts{0};
-        sim::Instant first{};
-        sim::Instant last{};
-        sim::Duration longest_gap{};
+        std::uint64_t occurrence{1};  // The fault begins with this request or record.
+        std::uint64_t passed{0};
+        std::optional<ProgramLink> link{};  // Of the latest request from that occurrence on.
+        Attempts all{};
+        // The retries for one input usually have the same content.
+        std::map<std::uint64_t, Attempts> by_content{};
+        std::uint64_t first_content{0};
         std::uint32_t client{0};  // These two are from the first attempt.
         NodeId broker{};
     };
 
-    Interception on_request(ProgramContext const& context, ProgramExchange const& request);
+    // Only a table of error paths learns names and counts successes.
+    explicit OperationFaults(bool is_counting) : is_counting_(is_counting) {}
+
+    bool is_counting() const { return is_counting_; }
+    Interception on_request(ProgramContext const& context, ProgramExchange request);
     Interception on_response(ProgramContext const& context, ProgramExchange const& response);
+    // The server has refused these records, or else the latest requests on the stream.
+    void on_error(ProgramContext const& context, ProgramExchange const& response);
     // The requests that still await a response have met this fault.
     void on_closed(ProgramLink link, OperationFault fault);
     ProgramOperations pending(ProgramLink link) const;
     bool refuses(Key const& key) const;  // True from the first failed attempt on.
 
-    void aim(Key key, OperationFault fault) { aimed_.push_back({std::move(key), fault}); }
+    void aim(Key key, OperationFault fault, std::uint64_t occurrence);
     Aimed const& last_aimed() const { return aimed_.back(); }
     // True if a connection is still open on which a request or response was dropped.
     bool is_awaited() const { return !silenced_.empty(); }
@@ -71,14 +92,27 @@ public:
     void heal_earlier(ProgramContext const& context);  // All but the last, which has had no effect.
 
     std::map<Key, Usage> const& usage() const { return usage_; }
+    std::size_t last_order() const { return last_order_; }
     void reset_counts();
+    SuccessCounts& successes() { return successes_; }
+    SuccessCounts const& successes() const { return successes_; }
+    void end_round() { names_.end_round(); }
+    void learn_paths();  // Merges the operations that differ only in an ID.
+    void learn_forms(std::uint64_t inputs);
 
 private:
     Interception intercept(ProgramContext const& context, Aimed& aimed,
                            ProgramExchange const& request, ProgramOperation const& operation);
     Interception silence(ProgramLink link, sim::Instant until = sim::Instant::never());
+    void count_successes(std::string const& program, ProgramExchange const& request,
+                         Interception decision, bool is_continuation);
 
+    bool is_counting_;
+    OperationNames names_;
+    SuccessCounts successes_;
     std::map<Key, Usage> usage_;
+    std::size_t last_order_{0};
+    std::map<ProgramLink, ProgramOperations> latest_;  // On each stream.
     std::map<ProgramLink, std::set<Key>> pending_;
     std::vector<Aimed> aimed_;
     std::map<ProgramLink, sim::Instant> silenced_;  // With the time to close them.

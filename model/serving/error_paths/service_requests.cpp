@@ -41,6 +41,20 @@ std::string take_terminated(std::string_view& bytes, char terminator)
     return text;
 }
 
+// "order:state" for "order:17:state". A word of hexadecimal digits may be a part of an ID.
+std::string redis_key_form(std::string_view key)
+{
+    std::string text;
+    while (!key.empty()) {
+        std::string_view const word = key.substr(0, key.find_first_of(":-_./|{} "));
+        key = request_bytes_from(key, word.size() + 1);
+        if (lower(word).find_first_not_of("abcdefghijklmnopqrstuvwxyz") == std::string::npos &&
+            lower(word).find_first_not_of("abcdef") != std::string::npos)
+            text.append(text.empty() ? "" : ":").append(word);
+    }
+    return text;
+}
+
 // An array of strings: "*2\r\n$3\r\nGET\r\n$1\r\nk\r\n".
 std::size_t read_redis_command(std::string_view bytes, ProgramOperations& found)
 {
@@ -57,17 +71,19 @@ std::size_t read_redis_command(std::string_view bytes, ProgramOperations& found)
     if (!take_count(count))
         return 0;
     std::string command = "command";
+    std::string_view key;
     for (std::uint32_t i = 0, size = 0; i < count; ++i) {
         if (!take_count(size) || rest.size() < std::size_t{size} + 2)
             return 0;
         command = i == 0 ? lower(rest.substr(0, size)) : command;
+        key = i == 1 ? rest.substr(0, size) : key;
         rest.remove_prefix(std::size_t{size} + 2);
     }
     if (lists_name("get mget hget hgetall hmget exists hexists sismember smembers ttl", command))
         found.push_back({command, ProgramOperation::Kind::read});
     else if (count == 0 ||
              !lists_name("auth client command hello info multi ping quit select", command))
-        found.push_back({command, ProgramOperation::Kind::write});
+        found.push_back({command, ProgramOperation::Kind::write, false, redis_key_form(key)});
     return bytes.size() - rest.size();
 }
 
@@ -112,6 +128,20 @@ std::string path_without_ids(std::string_view path)
     return text.empty() ? "/" : text;
 }
 
+// A retry on a new connection can have another name or ID for its prepared statement.
+std::string_view request_content(std::string_view message, ServiceSpec::Type type)
+{
+    constexpr std::size_t mariadb_parameters = 9;
+    if (type == ServiceSpec::Type::postgresql && message.starts_with('B')) {
+        message = request_bytes_from(message, 5);
+        take_terminated(message, '\0');
+        take_terminated(message, '\0');
+    } else if (type == ServiceSpec::Type::mariadb) {
+        return request_bytes_from(message, mariadb_parameters);
+    }
+    return message;
+}
+
 }  // namespace
 
 ServiceRequestReader::ServiceRequestReader(std::string server, ServiceSpec::Type type)
@@ -127,21 +157,62 @@ ProgramOperations ServiceRequestReader::on_request(std::string_view bytes)
         type_ = ServiceSpec::Type::command;
     ProgramOperations found;
     std::string_view rest = unread_ += bytes;
-    for (std::size_t size = 1; size != 0 && !rest.empty(); rest.remove_prefix(size))
+    for (std::size_t size = 1; size != 0 && !rest.empty(); rest.remove_prefix(size)) {
+        std::size_t const known = found.size();
         size = read_message(rest, found);
+        for (std::size_t i = known; i < found.size(); ++i)
+            found[i].contents = {content_hash(request_content(rest.substr(0, size), type_)) +
+                                 (i - known)};
+    }
+    awaits_response_ = true;
     unread_.erase(0, unread_.size() - rest.size());
     found.push_back({"connection", ProgramOperation::Kind::service_connection});
-    for (ProgramOperation& operation : found)
+    for (ProgramOperation& operation : found) {
         operation.name = server_ + " " + printable_line(operation.name, max_name_bytes);
+        operation.server = server_;
+    }
     return found;
 }
 
-void ServiceRequestReader::on_response(std::string_view bytes)
+bool ServiceRequestReader::on_response(std::string_view bytes)
 {
-    awaits_response_ = false;
+    bool const is_first = std::exchange(awaits_response_, false);
     if (std::exchange(awaits_statement_id_, false))
         prepared_[std::string{request_bytes_from(bytes, 5).substr(0, 4)}] =
             prepared_[last_prepared_statement];
+    switch (type_) {
+    case ServiceSpec::Type::postgresql:
+        return has_postgresql_error(bytes);
+    case ServiceSpec::Type::mariadb:
+        return is_first && request_bytes_from(bytes, 3).starts_with("\x01\xff");
+    case ServiceSpec::Type::redis:
+        return is_first && bytes.starts_with('-');
+    case ServiceSpec::Type::mongodb:
+        return is_first && bytes.find("\2errmsg") != std::string_view::npos;
+    default:
+        return is_first && bytes.starts_with("HTTP/1.") && request_bytes_from(bytes, 9) >= "4";
+    }
+}
+
+bool ServiceRequestReader::has_postgresql_error(std::string_view bytes)
+{
+    constexpr std::size_t header_bytes = 5;
+    bool has_error = false;
+    while (!bytes.empty()) {
+        std::size_t const skipped = std::min(unread_response_, bytes.size());
+        unread_response_ -= skipped;
+        std::string_view const part = bytes.substr(skipped, header_bytes - response_header_.size());
+        bytes.remove_prefix(skipped + part.size());
+        if ((response_header_ += part).size() < header_bytes)
+            continue;
+        has_error |= response_header_.front() == 'E';
+        unread_response_ =
+            std::max<std::size_t>(
+                request_number(response_header_.begin() + 1, response_header_.end()), 4) -
+            4;
+        response_header_.clear();
+    }
+    return has_error;
 }
 
 std::size_t ServiceRequestReader::read_message(std::string_view bytes, ProgramOperations& found)
@@ -170,6 +241,8 @@ std::size_t ServiceRequestReader::read_postgresql(std::string_view bytes, Progra
         start + std::max<std::size_t>(request_number(length.begin(), length.end()), 4);
     if (bytes.size() < size)
         return 0;
+    if (type == '\0' && size == 8)  // The response to a request for encryption is one byte.
+        unread_response_ = 1;
     std::string_view body = bytes.substr(0, size).substr(start + 4);
     std::string const first = take_terminated(body, '\0');
     if (type == 'Q')
@@ -214,7 +287,7 @@ std::size_t ServiceRequestReader::read_call(std::string_view bytes, ProgramOpera
         is_http_ = true;
         found.push_back({method + " " + path_without_ids(take_terminated(rest, ' ')),
                          lists_name("GET HEAD", method) ? Kind::read : Kind::call, true});
-    } else if (!is_http_ && !std::exchange(awaits_response_, true)) {
+    } else if (!is_http_ && !awaits_response_) {
         found.push_back({"request", Kind::call});
     }
     return bytes.size();

@@ -19,7 +19,8 @@ public:
 
     // Those that these bytes complete, and then the one for the connection.
     ProgramOperations on_request(std::string_view bytes);
-    void on_response(std::string_view bytes);
+    // True if these bytes report that the latest request has failed.
+    bool on_response(std::string_view bytes);
 
 private:
     // These return the size of the first message, or 0 if it is incomplete.
@@ -27,6 +28,7 @@ private:
     std::size_t read_postgresql(std::string_view bytes, ProgramOperations& found);
     std::size_t read_mariadb(std::string_view bytes, ProgramOperations& found);
     std::size_t read_call(std::string_view bytes, ProgramOperations& found);
+    bool has_postgresql_error(std::string_view bytes);
 
     std::string server_;
     ServiceSpec::Type type_;
@@ -35,6 +37,8 @@ private:
     std::map<std::string, std::string> prepared_;  // By name or ID.
     bool awaits_statement_id_{false};
     bool awaits_response_{false};
+    std::string response_header_;     // Of PostgreSQL's current message, while it is incomplete.
+    std::size_t unread_response_{0};  // The rest of that message.
     bool is_http_{false};
 };
 

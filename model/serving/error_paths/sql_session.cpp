@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "model/base/catalog/causes/invariant_sets.h"
@@ -43,18 +44,16 @@ std::vector<std::string> sql_words(std::string_view statements)
     return words;
 }
 
-// " SET state,sent_at". A program often updates one table in several steps, and a fault that the
-// first step takes would never reach the others.
-std::string assigned_columns(std::span<std::string const> words)
+// Each name once, so that the number of rows or list elements makes no difference.
+std::string statement_form(std::span<std::string const> words)
 {
-    constexpr std::size_t max_named = 3;
     std::string text;
-    std::size_t count = 0;
-    auto const set = std::ranges::find(words, "set");
-    for (auto word = set; words.end() - word > 2 && *word != "where"; ++word)
-        if ((word == set || *word == ",") && word[2] == "=" && ++count <= max_named)
-            text += (count == 1 ? " SET " : ",") + word[1].substr(word[1].rfind('.') + 1);
-    return count > max_named ? text + "+" + std::to_string(count - max_named) : text;
+    std::set<std::string_view> seen;
+    for (std::string const& word : words)
+        if (!word.empty() && (word.front() == '_' || word.front() >= 'a') &&
+            !lists_name("true false null default", word) && seen.insert(word).second)
+            text += (text.empty() ? "" : " ") + word;
+    return text;
 }
 
 std::optional<ProgramOperation> sql_operation(std::span<std::string const> words)
@@ -66,13 +65,12 @@ std::optional<ProgramOperation> sql_operation(std::span<std::string const> words
         std::string const table = from < words.size() ? words[from] : "";
         for (char& letter : verb)
             letter = static_cast<char>(letter - 'a' + 'A');
-        std::string const columns = verb == "UPDATE" ? assigned_columns(words.subspan(from)) : "";
         bool const is_catalog =
             table.starts_with("pg_") || table.starts_with("information_schema.") ||
             lists_name("version current_schema current_setting set_config database", table);
         return is_catalog ? std::nullopt
                           : std::optional<ProgramOperation>{
-                                {verb + " " + table.substr(table.rfind('.') + 1) + columns, kind}};
+                                {verb + " " + table.substr(table.rfind('.') + 1), kind}};
     };
     if (lists_name("insert update delete replace merge call copy truncate", words.front()))
         return named(words.front(), 1, Kind::write);
@@ -109,9 +107,9 @@ void SqlSession::execute(std::string_view statements, ProgramOperations& found)
 void SqlSession::end_transaction(ProgramOperations& found)
 {
     is_in_transaction_ = false;
-    if (!first_write_.empty())
+    if (auto const first = std::exchange(first_write_, {}))
         found.push_back(
-            {"COMMIT of " + std::exchange(first_write_, {}), ProgramOperation::Kind::write});
+            {"COMMIT of " + first->name, ProgramOperation::Kind::write, false, first->form});
 }
 
 void SqlSession::execute_one(std::span<std::string const> words, ProgramOperations& found)
@@ -122,17 +120,19 @@ void SqlSession::execute_one(std::span<std::string const> words, ProgramOperatio
     } else if (verb == "commit" || verb == "end") {
         end_transaction(found);
     } else if (verb == "rollback" && std::ranges::count(words, "to") == 0) {
-        first_write_.clear();
+        first_write_.reset();
         is_in_transaction_ = false;
     } else if (verb == "set" && words.size() > 3 && words[1].ends_with("autocommit")) {
         has_autocommit_ = !lists_name("0 off false", words[3]);
         if (has_autocommit_)
             end_transaction(found);
     } else if (std::optional<ProgramOperation> operation = sql_operation(words)) {
+        if (operation->kind == ProgramOperation::Kind::write)
+            operation->form = statement_form(words);
         if (operation->kind == ProgramOperation::Kind::write &&
             (is_in_transaction_ || !has_autocommit_)) {
             operation->kind = ProgramOperation::Kind::uncommitted_write;
-            first_write_ = first_write_.empty() ? operation->name : first_write_;
+            first_write_ = first_write_.value_or(*operation);
         }
         found.push_back(*std::move(operation));
     }

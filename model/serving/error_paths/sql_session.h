@@ -1,6 +1,7 @@
 // Names the SQL statements of one connection by their verb and table, and follows its transaction.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -20,7 +21,7 @@ private:
 
     bool is_in_transaction_{false};
     bool has_autocommit_{true};
-    std::string first_write_;  // Of the open transaction.
+    std::optional<ProgramOperation> first_write_;  // Of the open transaction.
 };
 
 }  // namespace odradek::kafka::serving

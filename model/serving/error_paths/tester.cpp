@@ -1,11 +1,13 @@
 #include "model/serving/error_paths/tester.h"
 
 #include <algorithm>
+#include <numeric>
 
 #include <fmt/format.h>
 
 #include "model/base/words/listed.h"
 #include "model/cluster/situation.h"
+#include "model/serving/error_paths/cell_plan.h"
 
 namespace odradek::kafka::serving {
 
@@ -18,55 +20,11 @@ using CellProgress = ErrorPathCell::Progress;
 constexpr std::uint64_t inputs_per_fault = 3;
 constexpr sim::Duration connection_outage = 130_s;  // Above Java's delivery.timeout.ms.
 
-std::vector<OperationFault> faults_of_operation(OperationFaults::Usage const& usage)
-{
-    using enum OperationFault;
-    using Kind = ProgramOperation::Kind;
-    switch (*usage.kinds.begin()) {
-    case Kind::produce:
-        return {fails, hangs, response_lost, leader_lost, killed_before, killed_after};
-    case Kind::unacknowledged_produce:
-        return {fails, killed_before};
-    case Kind::commit:
-        return {fails, response_lost, killed_before, killed_after};
-    case Kind::write:
-    case Kind::call:
-        return {fails, hangs, response_lost, killed_before, killed_after};
-    case Kind::service_connection:
-        return {fails, hangs, killed_before};
-    case Kind::kafka_connection:
-        if (usage.has_fetches)
-            return {fails, leader_lost, killed_before};
-        return {fails, killed_before};
-    default:
-        return {fails, hangs};
-    }
-}
-
-// The cells of the operations that pass `filter`, by program and in the order of their first use.
-template <class Filter>
-std::vector<ErrorPathCell> cells_of_operations(OperationFaults const& faults, bool has_failover,
-                                               Filter const& filter)
-{
-    std::map<std::tuple<std::string, bool, std::size_t>, OperationFaults::Key> ordered;
-    for (auto const& [key, usage] : faults.usage())
-        if (filter(usage))
-            ordered[{key.first, ProgramOperation{"", *usage.kinds.begin()}.is_connection(),
-                     usage.order}] = key;
-    std::vector<ErrorPathCell> cells;
-    for (auto const& [order, key] : ordered)
-        for (OperationFault const fault : faults_of_operation(faults.usage().at(key)))
-            if (has_failover || fault != OperationFault::leader_lost)
-                cells.push_back({key.first, key.second, fault});
-    return cells;
-}
-
 // A program that is killed before a connection must start while that server is unreachable.
 bool starts_in_outage(ErrorPathCell const& cell, OperationFaults const& faults)
 {
-    auto const kind = *faults.usage().at({cell.program, cell.operation}).kinds.begin();
     return cell.fault == OperationFault::killed_before &&
-           ProgramOperation{"", kind}.is_connection();
+           faults.usage().at(key_of(cell)).sample.is_connection();
 }
 
 // For a connection, the leader crashes instead, and the program must start during the failover.
@@ -101,12 +59,37 @@ void report_error_path(ProgramContext const& context, std::uint32_t client, std:
                             context.cluster.engine().last().event.seq, client, std::move(text)});
 }
 
+// The largest number of identical senders that every workload has.
+std::uint64_t identical_senders(Scenario const& scenario)
+{
+    std::uint64_t common = 0;
+    for (Workload const& workload : scenario.workloads)
+        if (workload.http() != nullptr || std::holds_alternative<ProducerWorkload>(workload.is))
+            common = std::gcd(common, static_cast<std::uint64_t>(workload.count));
+    return common;
+}
+
+// The attempts for the first input, if they have ended while those for others go on; otherwise 0.
+std::uint64_t attempts_before_giving_up(OperationFaults::Aimed const& aimed)
+{
+    auto const first = aimed.by_content.find(aimed.first_content);
+    // If no request was repeated, each retry may differ, as by a timestamp.
+    if (first == aimed.by_content.end() ||
+        std::ranges::all_of(aimed.by_content,
+                            [](auto const& one) { return one.second.count == 1; }))
+        return 0;
+    OperationFaults::Attempts const& own = first->second;
+    return aimed.all.last - own.last > std::max(10_s, 3 * own.longest_gap) ? own.count : 0;
+}
+
 }  // namespace
 
 ErrorPathTester::ErrorPathTester(Scenario const& scenario)
     : spec_(&scenario.application.error_paths),
       has_failover_(scenario.cluster.brokers.initial_count() > 1),
-      stage_(spec_->is_enabled ? Stage::start : Stage::disabled)
+      stage_(spec_->is_enabled ? Stage::start : Stage::disabled),
+      faults_(spec_->is_enabled &&
+              scenario.external->program_rules >= ProgramRules::with_error_paths)
 {
 }
 
@@ -116,8 +99,8 @@ void ErrorPathTester::advance(TestedSystem const& system)
     if (stage_ == Stage::disabled || stage_ == Stage::finished)
         return;
     faults_.close_silenced(context, context.now());
-    if (stage_ == Stage::fault && faults_.last_aimed().attempts != 0)
-        continue_fault(context);
+    if (stage_ == Stage::fault && faults_.last_aimed().all.count != 0)
+        continue_fault(system);
     if (context.now() < next_check_)
         return;
     next_check_ = context.wake_after(1_s);
@@ -125,6 +108,8 @@ void ErrorPathTester::advance(TestedSystem const& system)
         await_start(system);
     else if (stage_ == Stage::fault)
         await_operation(system);
+    else if (stage_ == Stage::late_work)
+        await_late_work(system);
     else if (auto const state = rounds_.advance(system); state == InputRounds::State::timed_out)
         stage_ = Stage::finished;
     else if (state == InputRounds::State::recovered)
@@ -157,28 +142,31 @@ void ErrorPathTester::end_rounds(TestedSystem const& system)
     constexpr unsigned min_healthy_rounds = 2;
     constexpr unsigned max_healthy_rounds = 6;
     ProgramContext const& context = system.context;
+    faults_.end_round();
     if (has_deciding_violation(context)) {
         stage_ = Stage::finished;
-    } else if (stage_ == Stage::recovery && faults_.is_awaited()) {
-        faults_.close_silenced(context, sim::Instant::never());  // They block no work.
-        rounds_.begin(context);
-    } else if (stage_ == Stage::recovery) {
-        if (ErrorPathCell& cell = cells_[current_]; cell.progress == CellProgress::healed) {
-            cell.progress = CellProgress::recovered;
-            add_cells(&cell);
-        }
-        begin_next_cell(system);
+    } else if (stage_ == Stage::recovery && cells_[current_].progress == CellProgress::healed) {
+        await_late_work(system);
+    } else if (stage_ == Stage::recovery || stage_ == Stage::cleanup) {
+        end_cell(system);
+    } else if (stage_ == Stage::control) {
+        continue_control(system);
+    } else if (stage_ == Stage::counting) {
+        continue_counting(system);
     } else if (stage_ == Stage::warm_up) {
         stage_ = Stage::healthy;
         faults_.reset_counts();
+        warm_up_inputs_ = system.inputs_sent();
         rounds_.begin(context);
     } else {
         note_idle_parts(system);
         if (++healthy_rounds_ < (notices_.empty() ? min_healthy_rounds : max_healthy_rounds))
             return rounds_.begin(context);
         rounds_.set_baseline(system);
-        add_cells(nullptr);
-        begin_next_cell(system);
+        if (faults_.is_counting())
+            continue_counting(system);
+        else
+            begin_table(system);
     }
 }
 
@@ -190,7 +178,7 @@ void ErrorPathTester::note_idle_parts(TestedSystem const& system)
         idle.push_back(context.names.partition(partition));
     std::set<std::uint32_t> working;
     for (auto const& [key, usage] : faults_.usage())
-        if (*usage.kinds.begin() < ProgramOperation::Kind::service_connection)
+        if (usage.kind() < ProgramOperation::Kind::service_connection)
             working.insert(usage.clients.begin(), usage.clients.end());
     for (auto const& [client, instance] : system.instances)
         if (context.observer.flows().is_consumer(client) && !working.contains(client) &&
@@ -204,32 +192,89 @@ void ErrorPathTester::note_idle_parts(TestedSystem const& system)
                                         words::listed(idle, 4))});
 }
 
+void ErrorPathTester::begin_table(TestedSystem const& system)
+{
+    add_cells(system.context, nullptr);
+    healthy_operations_ = known_operations_;
+    begin_next_cell(system);
+}
+
 // An operation that only the parent's fault or the recovery from it has shown is a part of the
 // error handling. Its own faults need that fault again.
-void ErrorPathTester::add_cells(ErrorPathCell const* parent)
+void ErrorPathTester::add_cells(ProgramContext const& context, ErrorPathCell const* parent)
 {
+    using Kind = ProgramOperation::Kind;
     std::string const parent_name = parent != nullptr ? parent->name() : "";
-    bool const is_repeatable = parent == nullptr || (parent->parent.empty() &&
-                                                     parent->fault < OperationFault::leader_lost);
-    auto const is_new = [&](OperationFaults::Usage const& usage) {
-        auto const kind = *usage.kinds.begin();
-        if (parent_name.empty())  // A single read fills a cache.
-            return usage.count > (kind == ProgramOperation::Kind::read ? 1U : 0U);
-        return usage.order > known_operations_ && kind != ProgramOperation::Kind::read &&
-               kind < ProgramOperation::Kind::service_connection;
+    bool const is_repeatable =
+        parent == nullptr || (parent->parent.empty() && can_be_repeated(parent->fault));
+    auto const occurrences = [&](OperationKey const& key,
+                                 OperationFaults::Usage const& usage) -> std::uint64_t {
+        if (!parent_name.empty())
+            return usage.order > known_operations_ && usage.kind() != Kind::read &&
+                           !usage.sample.is_connection()
+                       ? 1
+                       : 0;
+        if (usage.count <= (usage.kind() == Kind::read ? 1U : 0U))  // A single read fills a cache.
+            return 0;
+        std::uint64_t const count = audit_.per_step(key);
+        return count == 0 || count == identical_senders(context.cluster.scenario()) ? 1 : count;
     };
-    for (ErrorPathCell& cell : cells_of_operations(faults_, has_failover_, is_new))
+    if (faults_.is_counting())
+        faults_.learn_paths();
+    for (ErrorPathCell& cell : plan_cells(faults_, has_failover_, occurrences))
         if (is_repeatable)
             cells_.emplace_back(std::move(cell)).parent = parent_name;
         else if (cell.fault == OperationFault::fails)  // Stays unreached, unless it is periodic.
             cells_.push_back(std::move(cell));
-    known_operations_ = faults_.usage().size();
+    known_operations_ = faults_.last_order();
+    assign_checks(context);
+}
+
+bool ErrorPathTester::has_too_many_rows()
+{
+    constexpr std::ptrdiff_t max_rows = 200;
+    std::ptrdiff_t const rows =
+        std::ranges::count(cells_, OperationFault::fails, &ErrorPathCell::fault);
+    if (rows <= max_rows || !faults_.is_counting())
+        return false;
+    auto const last = std::ranges::max_element(cells_, {}, [&](ErrorPathCell const& cell) {
+        return faults_.usage().at(key_of(cell)).order;
+    });
+    notices_.push_back(
+        {.name = "programs-not-tested",
+         .what = fmt::format("the table of error paths has {} rows, and the limit is {}; the "
+                             "latest is `{}` of {}; if such names contain a value of the input, "
+                             "give all inputs the same one, or else test with random seeds",
+                             rows, max_rows, last->operation, last->program),
+         .untried = true});
+    std::erase_if(cells_, [](auto const& cell) { return cell.progress == CellProgress::waiting; });
+    current_ = cells_.size();
+    return true;
 }
 
 // -- One cell
 
+void ErrorPathTester::end_cell(TestedSystem const& system)
+{
+    if (faults_.is_awaited()) {
+        faults_.close_silenced(system.context, sim::Instant::never());  // They block no work.
+        stage_ = Stage::cleanup;
+        return rounds_.begin(system.context);
+    }
+    suspected_.clear();
+    if (ErrorPathCell& cell = cells_[current_]; cell.progress == CellProgress::healed) {
+        cell.progress = CellProgress::recovered;
+        add_cells(system.context, &cell);
+    }
+    begin_next_cell(system);
+}
+
 void ErrorPathTester::begin_next_cell(TestedSystem const& system)
 {
+    if (has_too_many_rows()) {
+        stage_ = Stage::finished;
+        return;
+    }
     auto const rank = [&](ErrorPathCell const& cell) {
         bool const is_skipped = cell.progress != CellProgress::waiting ||
                                 cell.matches_any(spec_->tested) ||
@@ -243,17 +288,31 @@ void ErrorPathTester::begin_next_cell(TestedSystem const& system)
         return;
     }
     current_ = static_cast<std::size_t>(next - cells_.begin());
+    begin_cell(system);
+}
+
+void ErrorPathTester::begin_cell(TestedSystem const& system)
+{
+    ErrorPathCell& next = cells_[current_];
+    std::uint64_t occurrence = next.occurrence;
     for (ErrorPathCell const& cell : cells_)
-        if (cell.name() == next->parent)
-            faults_.aim({cell.program, cell.operation}, cell.fault);
-    faults_.aim({next->program, next->operation},
-                starts_in_outage(*next, faults_) ? OperationFault::fails : next->fault);
+        if (cell.name() == next.parent) {
+            faults_.aim(key_of(cell), cell.fault, cell.occurrence);
+            occurrence = cell.occurrence;
+        }
+    faults_.aim(key_of(next), starts_in_outage(next, faults_) ? OperationFault::fails : next.fault,
+                next.occurrence);
     stage_ = Stage::fault;
-    next->progress = CellProgress::not_reached;
-    next->begin = stage_begin_ = system.context.now();
-    next->end = sim::Instant::never();
+    next.progress = CellProgress::not_reached;
+    next.reaction = {};
+    next.begin = stage_begin_ = system.context.now();
+    next.end = sim::Instant::never();
     has_killed_ = false;
-    rounds_.send(system, inputs_per_fault);
+    queried_.reset();
+    audit_.begin_period(system, faults_.successes(), rounds_.steps());
+    // The requests for several inputs could interleave, so the others wait for the fault.
+    held_inputs_ = occurrence == 1 ? 0 : inputs_per_fault - 1;
+    rounds_.send(system, inputs_per_fault - held_inputs_);
 }
 
 // An operation may belong to only some inputs, or to a timer.
@@ -261,8 +320,11 @@ void ErrorPathTester::await_operation(TestedSystem const& system)
 {
     ErrorPathCell const& cell = cells_[current_];
     sim::Instant const now = system.context.now();
-    if (cell.progress != CellProgress::not_reached)
+    if (cell.progress != CellProgress::not_reached) {
+        if (held_inputs_ != 0 && !system.is_sending())
+            rounds_.send(system, std::exchange(held_inputs_, 0));
         return;
+    }
     // The operation may belong to the recovery from its parent.
     auto const parent = std::ranges::find(cells_, cell.parent, &ErrorPathCell::name);
     sim::Duration const parent_time =
@@ -277,8 +339,9 @@ void ErrorPathTester::await_operation(TestedSystem const& system)
     }
 }
 
-void ErrorPathTester::continue_fault(ProgramContext const& context)
+void ErrorPathTester::continue_fault(TestedSystem const& system)
 {
+    ProgramContext const& context = system.context;
     constexpr sim::Duration wait_before_kill = 6_s;  // An automatic commit comes every 5 s.
     constexpr sim::Duration failover_time = 25_s;    // Above a broker's session with ZooKeeper.
     ErrorPathCell& cell = cells_[current_];
@@ -292,7 +355,7 @@ void ErrorPathTester::continue_fault(ProgramContext const& context)
             context.cluster.crash_for(context.cluster.clients()[aimed.client], 2_s);
         }
     }
-    sim::Duration const elapsed = context.now() - aimed.first;
+    sim::Duration const elapsed = context.now() - aimed.all.first;
     bool is_over = elapsed >= (cell.fault == OperationFault::leader_lost ? failover_time : 1_s);
     if (is_persistent(cell.fault)) {
         auto const found = reaction(context);
@@ -309,11 +372,11 @@ void ErrorPathTester::continue_fault(ProgramContext const& context)
         if (elapsed >= due && !std::exchange(has_killed_, true))
             context.cluster.crash_for(context.cluster.clients()[aimed.client], 2_s);
     }
-    if (!is_over)
+    if (!is_over || awaits_dependence_test(system))
         return;
     end_fault(context);
     cell.progress = CellProgress::healed;
-    add_cells(&cell);
+    add_cells(context, &cell);
 }
 
 // Nothing while a persistent fault must go on.
@@ -323,18 +386,19 @@ ErrorPathTester::reaction(ProgramContext const& context) const
     using enum ErrorPathCell::Reaction;
     constexpr sim::Duration least_silence = 70_s;  // Backoffs of a minute are common.
     OperationFaults::Aimed const& aimed = faults_.last_aimed();
-    sim::Duration const elapsed = context.now() - aimed.first;
-    sim::Duration const silence = context.now() - aimed.last;
+    sim::Duration const elapsed = context.now() - aimed.all.first;
+    sim::Duration const silence = context.now() - aimed.all.last;
     if (cells_[current_].reaction == exited)
         return exited;
     if (aimed.key.second == kafka_connection_name)  // Clients reconnect for ever.
         return elapsed >= std::min(connection_outage, spec_->limit) ? std::optional{none}
                                                                     : std::nullopt;
     bool const is_silent =
-        !faults_.is_awaited() && silence >= std::max(least_silence, 3 * aimed.longest_gap);
-    if (elapsed >= spec_->limit || aimed.attempts >= max_fault_attempts)
-        return faults_.is_awaited() || silence < std::max(10_s, 2 * aimed.longest_gap) ? retrying
-                                                                                       : gave_up;
+        !faults_.is_awaited() && silence >= std::max(least_silence, 3 * aimed.all.longest_gap);
+    if (elapsed >= spec_->limit || aimed.all.count >= max_fault_attempts)
+        return faults_.is_awaited() || silence < std::max(10_s, 2 * aimed.all.longest_gap)
+                   ? retrying
+                   : gave_up;
     // A consumer that has not committed its input may be in a long backoff.
     bool const is_commit =
         faults_.usage().at(aimed.key).kinds.contains(ProgramOperation::Kind::commit);
@@ -349,13 +413,17 @@ void ErrorPathTester::end_fault(ProgramContext const& context)
     OperationFaults::Aimed const aimed = faults_.last_aimed();
     faults_.heal(context);
     cell.end = context.now();
-    cell.attempts = aimed.attempts;
+    cell.attempts = aimed.all.count;
+    cell.input_attempts =
+        cell.reaction == ErrorPathCell::Reaction::retrying ? attempts_before_giving_up(aimed) : 0;
+    if (cell.input_attempts != 0)
+        cell.reaction = ErrorPathCell::Reaction::gave_up;
     stage_ = Stage::recovery;
     rounds_.begin(context);
     if (cell.progress == CellProgress::not_reached)
         return;
     cell.error_line =
-        context.observer.flows().trail().last_error(aimed.client, aimed.first, cell.end);
+        context.observer.flows().trail().last_error(aimed.client, aimed.all.first, cell.end);
     report_error_path(context, aimed.client, "no longer has the fault: " + cell.description());
     if (cuts_off_leader(cell))
         change_server_links(context.cluster, aimed.broker, &Cluster::mend);
@@ -369,7 +437,7 @@ void ErrorPathTester::on_exit(ProgramContext const& context, ProgramInstance con
     ErrorPathCell& cell = cells_[current_];
     OperationFaults::Aimed const& aimed = faults_.last_aimed();
     if (has_killed_ ? instance.name() == context.names.client(aimed.client) &&
-                          instance.started() > aimed.first
+                          instance.started() > aimed.all.first
                     : instance.workload_name() == cell.program) {
         cell.reaction = ErrorPathCell::Reaction::exited;
         context.wake_after({});
@@ -397,6 +465,8 @@ FaultPeriods ErrorPathTester::with_own_faults(FaultPeriods periods) const
     for (ErrorPathCell const& cell : cells_)
         if (cell.progress != CellProgress::waiting)
             periods.add(cell.begin, cell.end);
+    for (auto const& [begin, end] : earlier_faults_)
+        periods.add(begin, end);
     return periods;
 }
 
@@ -405,10 +475,12 @@ std::vector<ErrorPathCell> ErrorPathTester::cells() const
     constexpr std::uint64_t regular_count = 10;  // Rarer operations may belong to a start.
     if (stage_ != Stage::disabled)
         return cells_;
-    std::vector<ErrorPathCell> cells = cells_of_operations(
-        faults_, has_failover_, [](auto const& usage) { return usage.count >= regular_count; });
+    std::vector<ErrorPathCell> cells =
+        plan_cells(faults_, has_failover_, [](auto const&, auto const& usage) {
+            return usage.count >= regular_count ? 1U : 0U;
+        });
     for (ErrorPathCell& cell : cells)
-        if (faults_.usage().at({cell.program, cell.operation}).met.contains(cell.fault))
+        if (faults_.usage().at(key_of(cell)).met.contains(cell.fault))
             cell.progress = CellProgress::met;
     return cells;
 }

@@ -1,8 +1,8 @@
 // Works through the table of error paths in one run. Rounds of inputs without faults show the
 // operations of each program. Each cell then gets its fault, a few inputs, and time to recover.
 //
-// The tester decides no verdict. It stops at the first cell from which the programs do not recover,
-// so that a violation at the end of the run belongs to that cell.
+// The tester stops at the first cell from which the programs do not recover, or in which they drop
+// work (tester_audit.cpp), so that a violation at the end of the run belongs to that cell.
 #pragma once
 
 #include <cstddef>
@@ -10,10 +10,12 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "model/serving/error_paths/input_rounds.h"
 #include "model/serving/error_paths/operation_faults.h"
+#include "model/serving/error_paths/work_audit.h"
 
 namespace odradek::kafka::serving {
 
@@ -27,33 +29,58 @@ public:
     void on_exit(ProgramContext const& context, ProgramInstance const& instance);
     void stop(ProgramContext const& context);  // Heals the current fault.
     bool awaits_recovery() const;              // From the fault of the current cell.
+    void on_drain_end(TestedSystem const& system);
     bool has_finished() const { return stage_ == Stage::finished; }
 
     FaultPeriods with_own_faults(FaultPeriods periods) const;
     // In a run that does not test error paths, the cells say which ones its faults have met.
     std::vector<ErrorPathCell> cells() const;
     std::vector<Notice> const& notices() const { return notices_; }
+    Findings const& findings() const { return findings_; }
 
 private:
     enum class Stage : std::uint8_t {
         disabled,
         start,
-        warm_up,  // Logins, migrations and other operations that happen only once.
-        healthy,
+        warm_up,   // Logins, migrations and other operations that happen only once.
+        healthy,   // Shows the operations.
+        counting,  // Shows their rates.
         fault,
         recovery,
+        late_work,  // An operation is short of its rate.
+        control,    // Rounds without a fault, before the cell is repeated.
+        cleanup,    // The connections with dropped requests have been closed.
         finished,
     };
 
     void await_start(TestedSystem const& system);
     void end_rounds(TestedSystem const& system);
     void note_idle_parts(TestedSystem const& system);
-    void add_cells(ErrorPathCell const* parent);
+    void begin_table(TestedSystem const& system);
+    void add_cells(ProgramContext const& context, ErrorPathCell const* parent);
+    bool has_too_many_rows();
+    void end_cell(TestedSystem const& system);
     void begin_next_cell(TestedSystem const& system);
+    void begin_cell(TestedSystem const& system);
     void await_operation(TestedSystem const& system);
-    void continue_fault(ProgramContext const& context);
+    void continue_fault(TestedSystem const& system);
     std::optional<ErrorPathCell::Reaction> reaction(ProgramContext const& context) const;
     void end_fault(ProgramContext const& context);
+
+    // tester_audit.cpp
+    using Shortfalls = std::vector<WorkAudit::Shortfall>;
+    void continue_counting(TestedSystem const& system);
+    bool is_accepted(ErrorPathCell const& row) const;  // With all its faults.
+    bool has_group_without_output(ProgramContext const& context, std::string const& program) const;
+    void assign_checks(ProgramContext const& context);
+    bool awaits_dependence_test(TestedSystem const& system);
+    Shortfalls shortfalls(TestedSystem const& system) const;
+    void await_late_work(TestedSystem const& system);
+    std::string find_substitute() const;
+    void judge_shortfalls(TestedSystem const& system, Shortfalls found);
+    void continue_control(TestedSystem const& system);
+    void end_control(TestedSystem const& system, Shortfalls const& found);
+    void report_shortfalls(ProgramContext const& context, Shortfalls const& found);
 
     ErrorPathSpec const* spec_;  // In the scenario, which copies of the cluster share.
     bool has_failover_;
@@ -65,8 +92,17 @@ private:
     unsigned healthy_rounds_{0};
     std::vector<ErrorPathCell> cells_;
     std::size_t current_{0};
-    std::size_t known_operations_{0};  // At the last call of add_cells().
+    std::size_t known_operations_{0};    // At the last call of add_cells().
+    std::size_t healthy_operations_{0};  // At the first.
+    std::uint64_t warm_up_inputs_{0};
+    std::uint64_t held_inputs_{0};
     bool has_killed_{false};
+    std::optional<sim::Instant> queried_;  // During the current fault.
+    WorkAudit audit_;
+    Shortfalls suspected_;  // In the first attempt at the current cell.
+    unsigned control_rounds_{0};
+    std::vector<std::pair<sim::Instant, sim::Instant>> earlier_faults_;  // Of repeated cells.
+    Findings findings_;
     std::vector<Notice> notices_;
 };
 

@@ -384,7 +384,7 @@ void Gateway::deliver(World const& world, Connection& connection, ResponsePayloa
     if (connection.closing || connection.drops_responses ||
         (programs_ && programs_->has_exited(request.origin.client)) ||
         drops(world, Verb::drop_response, connection, request) ||
-        intercepts_response(world, connection, request))
+        intercepts_response(world, connection, response))
         return;
     std::erase_if(connection.dispatched,
                   [&](auto const& pending) { return pending->request == response.request; });

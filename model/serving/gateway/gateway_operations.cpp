@@ -1,5 +1,8 @@
 // The part of the gateway that shows the programs' requests and responses to OperationFaults, and
 // carries out its decisions.
+#include <algorithm>
+
+#include "model/base/messages/produce.h"
 #include "model/cluster/process.h"
 #include "model/cluster/situation.h"
 #include "model/serving/gateway/gateway_state.h"
@@ -39,6 +42,26 @@ void Gateway::disconnect(World const& world, ProgramLink link)
 
 // -- Kafka
 
+// Without those that an injected fault has refused, which never counted as successes.
+static ProgramOperations refused_sends(ResponsePayload const& response, Names const& names)
+{
+    ProgramOperations refused;
+    for (ResponsePayload::Exchange const& exchange : response.exchanges) {
+        auto const* const sent = get_if<kafka::ProduceRequest>(&exchange.request->message);
+        auto const* const results = get_if<kafka::ProduceResponse>(&exchange.response);
+        if (sent == nullptr || results == nullptr)
+            continue;
+        for (ProducePartitionResponse const& result : results->partitions)
+            for (ProducePartition const& part : sent->partitions)
+                if (result.error != Error::none && part.partition == result.partition &&
+                    part.batch &&
+                    std::ranges::count(response.request->failing_topics, part.partition.topic) == 0)
+                    refused.push_back(
+                        send_operation(names.topic(part.partition.topic), *part.batch));
+    }
+    return refused;
+}
+
 bool Gateway::intercepts_request(World const& world, Connection& connection,
                                  RequestPayload& request)
 {
@@ -47,7 +70,7 @@ bool Gateway::intercepts_request(World const& world, Connection& connection,
         return false;
     ProgramExchange const exchange{{false, request.origin.connection},
                                    request.origin.client,
-                                   operations_of(request, world.names),
+                                   operations_of(request, world.names, faults->is_counting()),
                                    connection.peer.node,
                                    request.frame.api != nullptr &&
                                        request.frame.api->key == ApiKey::fetch};
@@ -67,11 +90,16 @@ bool Gateway::intercepts_request(World const& world, Connection& connection,
 }
 
 bool Gateway::intercepts_response(World const& world, Connection& connection,
-                                  RequestPayload const& request)
+                                  ResponsePayload const& response)
 {
+    RequestPayload const& request = *response.request;
     OperationFaults* const faults = operation_faults(request.origin.client);
     if (faults == nullptr)
         return false;
+    if (faults->is_counting())
+        faults->on_error(program_context(world), {{false, request.origin.connection},
+                                                  request.origin.client,
+                                                  refused_sends(response, world.names)});
     Interception const decision =
         faults->on_response(program_context(world), {{false, request.origin.connection},
                                                      request.origin.client,
@@ -125,8 +153,9 @@ bool Gateway::intercepts_stream_output(World const& world, ExternalOutput const&
         end_link(link, fault_behind_close(world, client));
     if (output.kind != ExternalOutput::Kind::stream_data)
         return false;
-    stream->second.reader.on_response(output.bytes);
     OperationFaults& faults = *operation_faults(client);
+    if (stream->second.reader.on_response(output.bytes))
+        faults.on_error(program_context(world), {link, client, {}});
     Interception const decision =
         faults.on_response(program_context(world), {link, client, faults.pending(link)});
     if (decision == Interception::disconnect)

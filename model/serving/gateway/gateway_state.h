@@ -129,7 +129,7 @@ private:
     OperationFaults* operation_faults(std::uint32_t client);  // Null unless it is a program.
     bool intercepts_request(World const& world, Connection& connection, RequestPayload& request);
     bool intercepts_response(World const& world, Connection& connection,
-                             RequestPayload const& request);
+                             ResponsePayload const& response);
     bool intercepts_stream_input(World const& world, ExternalInput const& input);
     bool intercepts_stream_output(World const& world, ExternalOutput const& output);
     void disconnect(World const& world, ProgramLink link);

@@ -5,6 +5,7 @@
 #include "model/base/messages/fetch.h"
 #include "model/base/messages/produce.h"
 #include "model/base/protocol/topic_uuid.h"
+#include "model/serving/application/flows/id_location.h"
 #include "model/serving/formats/program_text.h"
 #include "model/serving/wire/messages.h"
 
@@ -70,22 +71,48 @@ std::vector<std::string> topics_of(RequestPayload const& request, Names const& n
     return topics;
 }
 
-ProgramOperations operations_of(RequestPayload const& request, Names const& names)
+static void add_sent_records(ProgramOperation& send, RecordBatch const& batch)
 {
+    if (batch.transactional)
+        send.role = ProgramOperation::TransactionRole::member;
+    for (RecordInFile const& record : producer_records(*batch.stamped(Offset{0}, Epoch{0})))
+        send.contents.push_back(content_hash(record.key.value_or("") + record.value.value_or("")));
+}
+
+ProgramOperation send_operation(std::string const& topic, RecordBatch const& batch)
+{
+    ProgramOperation send{.name = produce_operation_name(topic), .contents = {}};
+    add_sent_records(send, batch);
+    return send;
+}
+
+ProgramOperations operations_of(RequestPayload const& request, Names const& names,
+                                bool with_records)
+{
+    using Role = ProgramOperation::TransactionRole;
     using Kind = ProgramOperation::Kind;
     std::any const& body = request.frame.body;
     ProgramOperations found;
     if (auto const* const produce = std::any_cast<ProduceRequest>(&body)) {
-        for (std::string const& topic : topics_of(request, names))
-            found.push_back({produce_operation_name(topic),
-                             produce->acks == 0 ? Kind::unacknowledged_produce : Kind::produce});
+        std::size_t batch = 0;
+        for (auto const& topic : produce->topic_data) {
+            found.push_back(
+                {.name = produce_operation_name(requested_topic(topic.name, topic.topic_id, names)),
+                 .kind = produce->acks == 0 ? Kind::unacknowledged_produce : Kind::produce,
+                 .contents = {}});
+            for (std::size_t i = 0; with_records && i < topic.partition_data.size(); ++i, ++batch)
+                if (batch < request.batches.size() && request.batches[batch].batch)
+                    add_sent_records(found.back(), *request.batches[batch].batch);
+        }
     } else if (auto const* const commit = std::any_cast<OffsetCommitRequest>(&body)) {
         found.push_back({"commit " + printable_line(commit->group_id, SIZE_MAX), Kind::commit});
     } else if (std::any_cast<TxnOffsetCommitRequest>(&body) != nullptr) {
-        found.push_back({"add offsets to transaction", Kind::commit});
-    } else if (auto const* const end = std::any_cast<EndTxnRequest>(&body)) {
         found.push_back(
-            {end->committed ? "commit transaction" : "abort transaction", Kind::commit});
+            {.name = "add offsets to transaction", .kind = Kind::commit, .role = Role::member});
+    } else if (auto const* const end = std::any_cast<EndTxnRequest>(&body)) {
+        found.push_back({.name = end->committed ? "commit transaction" : "abort transaction",
+                         .kind = Kind::commit,
+                         .role = end->committed ? Role::commit : Role::abort});
     } else if (std::any_cast<ShareAcknowledgeRequest>(&body) != nullptr) {
         found.push_back({"acknowledge records", Kind::commit});
     }

@@ -22,6 +22,9 @@ void add_cost_equivalent(RequestPayload& request, Names const& names);
 // The topics of a Produce request; empty for other APIs.
 std::vector<std::string> topics_of(RequestPayload const& request, Names const& names);
 
-ProgramOperations operations_of(RequestPayload const& request, Names const& names);
+// Without `with_records`, a send has no contents.
+ProgramOperations operations_of(RequestPayload const& request, Names const& names,
+                                bool with_records = false);
+ProgramOperation send_operation(std::string const& topic, RecordBatch const& batch);
 
 }  // namespace odradek::kafka::serving

@@ -78,8 +78,10 @@ HttpCaller::HttpCaller(Situation const& cluster, std::uint32_t client,
     history_.standbys = std::get<ExternalWorkload>(server->is).standbys;
 }
 
-void HttpCaller::resume(ProgramContext const& context, std::uint64_t calls, std::uint64_t rotation)
+void HttpCaller::resume(ProgramContext const& context, std::uint64_t calls, std::uint64_t rotation,
+                        std::optional<Rate> rate)
 {
+    resumed_rate_ = rate;
     call_limit_ = history_.inputs.size() + calls;
     rotation_ = rotation;
     next_call_ = context.wake_after({});
@@ -114,7 +116,8 @@ void HttpCaller::advance(ProgramContext const& context, Servers const& servers)
         return;
     }
     is_next_call_scheduled_ = true;
-    next_call_ = context.wake_after({spec_->rate->per.ns / spec_->rate->events});
+    Rate const rate = resumed_rate_.value_or(*spec_->rate);
+    next_call_ = context.wake_after({rate.per.ns / rate.events});
     if (context.cluster.engine().state(node_) == sim::ProcessState::running &&
         (calls_.empty() || !is_in_setup(calls_.rbegin()->second)))
         begin_call(context, servers);

@@ -35,7 +35,8 @@ public:
     void stop() { next_call_ = sim::Instant::never(); }
     // Makes this many more calls. `rotation` shifts the order of the servers, so that the inputs
     // that a program rejects do not always meet the same instance.
-    void resume(ProgramContext const& context, std::uint64_t calls, std::uint64_t rotation);
+    void resume(ProgramContext const& context, std::uint64_t calls, std::uint64_t rotation,
+                std::optional<Rate> rate);
     void abandon_calls(ProgramContext const& context);
 
     bool is_busy() const { return !calls_.empty() || next_call_ != sim::Instant::never(); }
@@ -82,6 +83,7 @@ private:
     sim::Instant next_call_;
     bool is_next_call_scheduled_{false};
     std::optional<std::uint64_t> call_limit_;  // Set by resume().
+    std::optional<Rate> resumed_rate_;         // Replaces the workload's own.
     std::uint64_t rotation_{0};
     std::map<std::uint64_t, OpenCall> calls_;  // By number.
     CapturedValues session_;                   // The values that the setup steps captured.

@@ -204,6 +204,7 @@ void ProgramPhases::drain(ProgramContext const& context)
     for (HttpCaller& caller : callers_)
         caller.stop();
     context.observer.on_drain_end(context.about({}));
+    error_paths_.on_drain_end({context, instances_, callers_});
     for (auto& [client, instance] : instances_)
         if (!instance.is_service())
             instance.stop_permanently(context);
@@ -397,6 +398,7 @@ void ProgramPhases::check_end(ClientObserver const& observer, check::ClusterEnd 
         for (LawId const invariant : {law("output-missing"), law("output-without-input"),
                                       law("group-stuck"), law("check-failed")})
             verdicts.discard(invariant);
+    error_paths_.findings().add_to(verdicts);
 }
 
 std::vector<check::Account> ProgramPhases::accounts(ClientObserver const& observer,

@@ -62,7 +62,7 @@ std::uint64_t recovery_round_size(Scenario const& scenario)
 }
 
 bool resume_producers(ProgramContext const& context, RecoveryRounds::Instances const& instances,
-                      std::uint64_t round_size)
+                      std::uint64_t round_size, std::optional<Rate> rate)
 {
     Situation const cluster = context.cluster.situation();
     Engine& engine = context.cluster.engine();
@@ -79,7 +79,7 @@ bool resume_producers(ProgramContext const& context, RecoveryRounds::Instances c
         if (producer.next_number() >= limit)
             continue;
         producer.resume(std::min(round_size, limit - producer.next_number()),
-                        spec->rate.value_or(Rate{1, sim::Duration{10'000'000}}));
+                        rate.value_or(spec->rate.value_or(Rate{1, sim::Duration{10'000'000}})));
         engine.start(client.node);
         has_resumed = true;
     }
@@ -87,14 +87,14 @@ bool resume_producers(ProgramContext const& context, RecoveryRounds::Instances c
 }
 
 bool resume_callers(ProgramContext const& context, std::vector<HttpCaller>& callers,
-                    std::uint64_t round_size, std::uint64_t round)
+                    std::uint64_t round_size, std::uint64_t round, std::optional<Rate> rate)
 {
     std::vector<Workload> const& workloads = context.cluster.scenario().workloads;
     bool has_resumed = false;
     for (HttpCaller& caller : callers)
         if (caller.has_called() &&
             !std::ranges::find(workloads, caller.target(), &Workload::name)->stop) {
-            caller.resume(context, round_size, sim::Words::at(context.cluster.seed(), round));
+            caller.resume(context, round_size, sim::Words::at(context.cluster.seed(), round), rate);
             has_resumed = true;
         }
     return has_resumed;

@@ -56,11 +56,11 @@ private:
 // The inputs per sender and round. All senders send the same number, so that a program can still
 // join their inputs.
 std::uint64_t recovery_round_size(Scenario const& scenario);
-// These return false if there is no such sender.
+// These return false if there is no such sender. `rate` replaces the senders' own.
 bool resume_producers(ProgramContext const& context, RecoveryRounds::Instances const& instances,
-                      std::uint64_t round_size);
+                      std::uint64_t round_size, std::optional<Rate> rate = {});
 bool resume_callers(ProgramContext const& context, std::vector<HttpCaller>& callers,
-                    std::uint64_t round_size, std::uint64_t round);
+                    std::uint64_t round_size, std::uint64_t round, std::optional<Rate> rate = {});
 bool any_simulated_producer_runs(Situation const& cluster);
 
 }  // namespace odradek::kafka::serving

@@ -28,7 +28,7 @@ void StartCall::advance(ProgramContext const& context, RecoveryRounds::Instances
             context.now() >= next_attempts_[client] && !has_reached(instances.at(client))) {
             next_attempts_[client] = context.wake_after(backoff);
             // The call's number plus the rotation selects the server.
-            return caller_.resume(context, 1, i - caller_.history().inputs.size());
+            return caller_.resume(context, 1, i - caller_.history().inputs.size(), {});
         }
 }
 

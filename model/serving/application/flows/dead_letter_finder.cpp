@@ -92,11 +92,13 @@ FlowItem const* DeadLetterFinder::last_record(Candidate const& topic, ItemStream
 }
 
 // A dead letter can also have an output, as after a lost response. But that is rare, and the first
-// inputs, which precede the topic's first record, have none.
+// inputs, which precede the topic's first record, have none. If many of them have none, any share
+// of the later ones may, as when a step after the output keeps failing.
 bool DeadLetterFinder::is_only_for_failures(Candidate const& topic, ItemStream const& input,
                                             ItemStream const& output) const
 {
     constexpr std::size_t first_inputs = 8;
+    constexpr std::size_t many_inputs = 32;
     constexpr std::size_t max_sample = 500;
     std::size_t earlier = 0;
     std::vector<std::string const*> healthy;
@@ -111,9 +113,12 @@ bool DeadLetterFinder::is_only_for_failures(Candidate const& topic, ItemStream c
     auto const is_there = [&](std::string const* id) {
         return last_record(topic, input, *id) != nullptr;
     };
-    return earlier >= first_inputs &&
-           std::none_of(healthy.begin(), healthy.begin() + first_inputs, is_there) &&
-           4 * std::ranges::count_if(healthy, is_there) < std::ssize(healthy);
+    std::size_t const clean =
+        std::min(earlier, static_cast<std::size_t>(std::ranges::find_if(healthy, is_there) -
+                                                   healthy.begin()));
+    return clean >= many_inputs ||
+           (clean >= first_inputs &&
+            4 * std::ranges::count_if(healthy, is_there) < std::ssize(healthy));
 }
 
 // The inputs that this topic has, and for which its readers do nothing.
@@ -145,13 +150,14 @@ FoundDeadLetters DeadLetterFinder::unprocessed_records(Candidate const& topic,
 }
 
 FoundDeadLetters DeadLetterFinder::find(ItemStream const& input, ItemStream const& output,
-                                        ProgramActivity const& programs) const
+                                        ProgramActivity const& programs,
+                                        bool even_with_output) const
 {
     FoundDeadLetters found;
     for (auto const& [topic_id, topic] : candidates_)
         if (!topic.batches.empty() && is_only_for_failures(topic, input, output))
             for (auto const& [id, letter] : unprocessed_records(topic, input, programs))
-                if (output.first_committed(id) == nullptr)
+                if (even_with_output || output.first_committed(id) == nullptr)
                     found[id] = letter;
     return found;
 }

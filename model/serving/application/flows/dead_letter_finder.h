@@ -23,9 +23,9 @@ public:
 
     void observe(ObserverContext const& context, Observation const& observation);
     void on_response(ObserverContext const& context, Message const& response);
-    // For the inputs of a flow that have no output.
+    // For the inputs of a flow that have no output, or with `even_with_output` for all.
     FoundDeadLetters find(ItemStream const& input, ItemStream const& output,
-                          ProgramActivity const& programs) const;
+                          ProgramActivity const& programs, bool even_with_output = false) const;
 
 private:
     struct Batch {

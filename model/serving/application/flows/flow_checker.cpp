@@ -262,6 +262,47 @@ bool FlowChecker::has_outputs(sim::Instant queried, sim::Instant until) const
            });
 }
 
+std::uint64_t FlowChecker::abandoned_inputs(sim::Instant since) const
+{
+    std::set<std::string_view> ids;
+    for (TrackedFlow const& tracked : flows_) {
+        ItemStream const& input = streams_[tracked.input];
+        ItemStream const& output = streams_[tracked.output];
+        FoundDeadLetters const found = accepts_found_dead_letters_
+                                           ? finder_.find(input, output, programs_, true)
+                                           : FoundDeadLetters{};
+        for (FlowItem const& item : input.items()) {
+            if (item.written.time < since || item.id.empty())
+                continue;
+            // A program can send its own record again, and a caller counts its own failures.
+            bool const is_lost = item.is_record() && input.first_committed(item.id) == nullptr &&
+                                 !programs_.writers.contains(tracked.flow.input.topic);
+            bool const is_dropped = tracked.flow.delivery == Flow::Delivery::at_most_once &&
+                                    item.is_committed() &&
+                                    output.first_committed(item.id) == nullptr;
+            if (is_lost || is_dropped || found.contains(item.id) ||
+                (tracked.dead_letters &&
+                 streams_[*tracked.dead_letters].first_committed(item.id) != nullptr))
+                ids.insert(item.id);
+        }
+    }
+    return ids.size();
+}
+
+std::size_t FlowChecker::local_outputs(std::set<std::uint32_t> const& clients) const
+{
+    std::set<std::size_t> outputs;
+    for (TrackedFlow const& tracked : flows_) {
+        auto const is_own = [&](FlowItem const& item) {
+            return item.is_line() && clients.contains(item.client);
+        };
+        if (!tracked.flow.output.command.empty() || !tracked.flow.output.http.empty() ||
+            std::ranges::any_of(streams_[tracked.output].items(), is_own))
+            outputs.insert(tracked.output);
+    }
+    return outputs.size();
+}
+
 std::vector<check::Violation> FlowChecker::current_violations(Names const& names) const
 {
     Findings findings;

@@ -53,6 +53,11 @@ public:
     // True if all queries have run since `queried`, and the inputs up to `until` have their
     // outputs.
     bool has_outputs(sim::Instant queried, sim::Instant until) const;
+    // The inputs for which no further work is due: they have a dead letter, Kafka has lost them,
+    // or at-most-once delivery has dropped them.
+    std::uint64_t abandoned_inputs(sim::Instant since) const;
+    // The outputs that an instance may produce without a request: lines, and rows of a command.
+    std::size_t local_outputs(std::set<std::uint32_t> const& clients) const;
     // Omits missing outputs, which are decided only at the end.
     std::vector<check::Violation> current_violations(Names const& names) const;
     IdTrail const& trail() const { return programs_.trail; }

@@ -33,6 +33,17 @@ std::string bytes_of_hexadecimal_id(std::string text)
     return bytes;
 }
 
+// "psycopg.OperationalError: closed", "Caused by: java.io.IOException: closed"
+bool is_exception_line(std::string_view line)
+{
+    constexpr std::string_view cause = "Caused by: ";
+    line.remove_prefix(line.starts_with(cause) ? cause.size() : 0);
+    std::string_view const type = line.substr(0, line.find_first_of(": "));
+    return type.size() < line.size() && line[type.size()] == ':' &&
+           (type.ends_with("Error") || type.ends_with("Exception") ||
+            type.find(".errors.") != std::string_view::npos);
+}
+
 }  // namespace
 
 IdSearch::IdSearch(std::string id) : id_(std::move(id))
@@ -118,18 +129,28 @@ IdTrail::Entry const* IdTrail::last_with(IdSearch const& id, sim::Instant since,
 std::string IdTrail::last_error(std::uint32_t client, sim::Instant from, sim::Instant to) const
 {
     constexpr std::size_t shown_bytes = 240;
+    constexpr sim::Duration report_time{100'000'000};
     constexpr std::array signs{"error", "exception", "fail",      "fatal",
                                "panic", "cannot",    "could not", "timed out"};
+    Entry const* last = nullptr;
     for (auto entry = entries_.rbegin(); entry != entries_.rend() && entry->time >= from; ++entry) {
-        // The frames of a stack trace are indented.
-        if (entry->client != client || entry->time > to || !entry->operation.empty() ||
-            entry->text.find_first_of(" \t") == 0)
+        if (entry->client != client || entry->time > to || !entry->operation.empty())
             continue;
-        if (std::string const line = lower(entry->text); std::ranges::any_of(
-                signs, [&](char const* sign) { return line.find(sign) != std::string::npos; }))
+        // An exception is often followed by remarks, which are printed together with it.
+        if (last != nullptr && last->time - entry->time > report_time)
+            break;
+        // The frames of a stack trace are indented.
+        if (entry->text.find_first_of(" \t") == 0)
+            continue;
+        if (is_exception_line(entry->text))
             return printable_line(entry->text, shown_bytes);
+        if (std::string const line = lower(entry->text);
+            last == nullptr && std::ranges::any_of(signs, [&](char const* sign) {
+                return line.find(sign) != std::string::npos;
+            }))
+            last = &*entry;
     }
-    return {};
+    return last != nullptr ? printable_line(last->text, shown_bytes) : "";
 }
 
 }  // namespace odradek::kafka::serving

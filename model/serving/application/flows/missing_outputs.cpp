@@ -106,7 +106,7 @@ check::Proof describe_absent_output(FlowCheckContext const& context, std::string
     using State = FlowItem::State;
     if (std::string const& query = context.flow.output.query; !query.empty())
         return {{},
-                fmt::format("`{}` in {} {} this ID", printable_line(query, 80),
+                fmt::format("`{}` in {} {} this ID", printable_line(query, 400),
                             context.output.query_name(),
                             context.output.had_row(id) ? "no longer returns" : "does not return")};
     if (context.output.is_query())

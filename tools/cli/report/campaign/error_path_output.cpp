@@ -1,8 +1,10 @@
 #include "tools/cli/report/campaign/error_path_output.h"
 
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include "model/serving/error_paths/operation.h"
@@ -25,8 +27,8 @@ bool survived_by_retrying(JudgedCell const& cell)
 
 std::string cell_grid(ErrorPathTable const& table)
 {
-    constexpr std::array<char const*, cell_result_names.size()> marks{"",  "-",  "?",    "?",   "?",
-                                                                      "?", "ok", "risk", "FAIL"};
+    constexpr std::array<char const*, cell_result_names.size()> marks{
+        "", "-", "same", "?", "?", "?", "?", "ok", "risk", "FAIL"};
     TextRows rows{{"", "", "", "response", "leader", "killed", "killed"},
                   {"", "fails", "hangs", "lost", "lost", "before", "after"}};
     JudgedCell const* previous = nullptr;
@@ -36,8 +38,8 @@ std::string cell_grid(ErrorPathTable const& table)
         bool const begins_program = previous == nullptr || previous->program != cell.program;
         if (begins_program)
             rows.push_back({sim::one_line(cell.program)});
-        if (begins_program || previous->operation != cell.operation)
-            rows.push_back({"  " + sim::one_line(cell.operation)});
+        if (begins_program || previous->row() != cell.row())
+            rows.push_back({"  " + sim::one_line(cell.row())});
         auto const column = 1 + static_cast<std::size_t>(cell.fault);
         rows.back().resize(std::max(rows.back().size(), column + 1));
         rows.back()[column] =
@@ -47,12 +49,64 @@ std::string cell_grid(ErrorPathTable const& table)
     return previous == nullptr ? "" : aligned_text(rows, "l", 0) + "\n";
 }
 
+std::string legend_entry(std::string_view mark, std::string const& meaning)
+{
+    return paragraph(fmt::format("  {:5}", mark), 7, sim::one_line(meaning));
+}
+
+std::string accept_line(std::string const& pattern)
+{
+    return fmt::format("       --accept {}\n", sim::one_line(shell_word(pattern)));
+}
+
+std::string unchecked_legend(ErrorPathTable const& table)
+{
+    std::string doubts;
+    std::set<std::string> rows;
+    for (JudgedCell const& cell : table.cells)
+        if (cell.result == CellResult::unchecked && !cell.doubt.empty())
+            doubts +=
+                legend_entry("?", fmt::format("Not checked: {}: {}.", cell.name(), cell.doubt));
+        else if (cell.result == CellResult::unchecked && cell.check == JudgedCell::Check::none)
+            rows.insert(cell.row_name());
+    std::string text =
+        rows.empty()
+            ? ""
+            : legend_entry("?", "Not checked: nothing would notice if this work were dropped. No "
+                                "flow depends on it, and it does not succeed equally often for "
+                                "each input. Add a flow, or pass without it:");
+    for (std::string const& row : rows)
+        text += accept_line(row);
+    return text + doubts;
+}
+
+std::string harm_counts_text(ErrorPathTable const& table)
+{
+    std::vector<std::string> parts;
+    for (auto const& [harm, label] :
+         {std::pair{CellHarm::loss, "with a loss"}, {CellHarm::stall, "with a stall"}})
+        if (auto const count = std::ranges::count(table.cells, harm, &JudgedCell::harm); count != 0)
+            parts.push_back(fmt::format("{} {}", count, label));
+    return parts.empty() ? "" : fmt::format(" ({})", fmt::join(parts, ", "));
+}
+
 std::string cell_legend(ErrorPathTable const& table)
 {
     std::string text;
     auto const add = [&](char const* mark, std::string const& meaning) {
-        text += paragraph(fmt::format("  {:5}", mark), 7, sim::one_line(meaning));
+        text += legend_entry(mark, meaning);
     };
+    std::set<std::string> forms;
+    for (JudgedCell const& cell : table.cells)
+        if (cell.result != CellResult::omitted && !cell.form.empty() &&
+            forms.insert(cell.form).second)
+            add("@", fmt::format("`{}` has the words: {}", cell.operation, cell.form));
+    if (std::ranges::any_of(table.cells, [](JudgedCell const& cell) {
+            return cell.result != CellResult::omitted && cell.occurrence != 1;
+        }))
+        add("#2", "The second such request or record for one input.");
+    if (table.count(CellResult::dependent) != 0)
+        add("same", "Not run: the program has already waited for ever for this server.");
     if (std::ranges::any_of(table.cells, survived_by_retrying))
         add("*", fmt::format("It was still retrying or waiting at the limit of {} or {} attempts.",
                              to_string(table.limit), kafka::max_fault_attempts));
@@ -70,7 +124,8 @@ std::string cell_legend(ErrorPathTable const& table)
                  "a stock. Run it first with --only, or pass without it:");
     for (JudgedCell const& cell : table.cells)
         if (cell.result == CellResult::not_reached)
-            text += fmt::format("       --accept {}\n", sim::one_line(shell_word(cell.name())));
+            text += accept_line(cell.name());
+    text += unchecked_legend(table);
     for (ErrorPathTable::Gap const& gap : table.gaps)
         add("?", gap.name.starts_with(unchecked_tag)
                      ? fmt::format("Not checked: {}. Add a flow, or pass --accept {}", gap.text,
@@ -98,6 +153,7 @@ std::string error_path_totals(ErrorPathTable const& table)
     if (auto const count = std::ranges::count_if(table.cells, survived_by_retrying); count != 0)
         text += fmt::format(" ({} still retrying or waiting)", count);
     for (auto const& [result, label] : {std::pair{CellResult::failed, "failed"},
+                                        {CellResult::dependent, "dependent"},
                                         {CellResult::undecided, "undecided"},
                                         {CellResult::unchecked, "unchecked"},
                                         {CellResult::not_reached, "not reached"},
@@ -105,7 +161,8 @@ std::string error_path_totals(ErrorPathTable const& table)
                                         {CellResult::accepted, "accepted"},
                                         {CellResult::omitted, "omitted"}})
         if (table.count(result) != 0)
-            text += fmt::format(", {} {}", table.count(result), label);
+            text += fmt::format(", {} {}{}", table.count(result), label,
+                                result == CellResult::failed ? harm_counts_text(table) : "");
     return text;
 }
 
@@ -119,18 +176,15 @@ std::string cell_title(kafka::ErrorPathCell const& cell)
                                      cell.parent.empty() ? "" : ", together with " + cell.parent));
 }
 
-bool is_waiting(kafka::ErrorPathCell const& cell)
-{
-    return cell.fault == kafka::OperationFault::hangs &&
-           cell.reaction == kafka::ErrorPathCell::Reaction::retrying;
-}
-
 std::string cell_reaction_text(kafka::ErrorPathCell const& cell)
 {
     constexpr std::array<char const*, kafka::cell_reaction_names.size()> verbs{
         "", "gave up", "exited", "was still making attempts"};
     if (cell.reaction == kafka::ErrorPathCell::Reaction::none)
         return "";
+    if (cell.input_attempts != 0)
+        return fmt::format("it gave up on an input after {}, and went on with the next",
+                           counted(cell.input_attempts, "attempt"));
     return fmt::format("it {} ({} in total)",
                        is_waiting(cell) ? "was still waiting"
                                         : verbs.at(static_cast<std::size_t>(cell.reaction)),
@@ -146,10 +200,16 @@ nlohmann::ordered_json error_path_json(ErrorPathTable const& table)
         json["cells"].push_back(
             {{"name", cell.name()},
              {"program", cell.program},
-             {"operation", cell.operation},
+             {"operation", cell.row()},
+             {"occurrence", cell.occurrence},
              {"fault", cell.fault_name()},
              {"parent", or_null(cell.parent)},
              {"result", cell.result_name()},
+             {"harm", cell_harm_names.at(static_cast<std::size_t>(cell.harm))},
+             {"dependsOn", or_null(cell.depends_on)},
+             {"check", kafka::cell_check_names.at(static_cast<std::size_t>(cell.check))},
+             {"doubt", or_null(cell.doubt)},
+             {"dropped", cell.dropped},
              {"reaction", kafka::cell_reaction_names.at(static_cast<std::size_t>(cell.reaction))},
              {"attempts", cell.attempts},
              {"errorLine", or_null(cell.error_line)},

@@ -15,8 +15,6 @@ std::string error_path_totals(ErrorPathTable const& table);  // "21 cells surviv
 std::string cell_title(kafka::ErrorPathCell const& cell);    // "worker, when `produce bills` fails"
 // "it gave up after 3 attempts"; empty unless the fault was persistent.
 std::string cell_reaction_text(kafka::ErrorPathCell const& cell);
-// Whether the program still waited for a dropped request when the fault ended.
-bool is_waiting(kafka::ErrorPathCell const& cell);
 nlohmann::ordered_json error_path_json(ErrorPathTable const& table);
 
 }  // namespace odradek::cli

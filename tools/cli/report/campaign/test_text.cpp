@@ -159,11 +159,12 @@ std::pair<std::string, std::string> finding_group(kafka::ErrorPathCell const& ce
 {
     if (cell.fault >= kafka::OperationFault::killed_before)
         return {cell.program, cell.operation.ends_with(" connection") ? cell.name() : ""};
-    std::string const server = cell.operation.substr(0, cell.operation.find(' '));
     if (is_waiting(cell))
-        return {cell.program, server + " hangs"};
+        return {cell.program, cell.server + " hangs"};
+    if (!cell.dropped.empty())
+        return {cell.program, cell.dropped.front()};
     bool const is_own = cell.operation.starts_with("produce ") || !cell.parent.empty();
-    return {cell.program, is_own ? cell.operation : server};
+    return {cell.program, is_own ? cell.operation : cell.server};
 }
 
 std::string error_path_findings(CampaignResult const& result, std::size_t part, bool verbose,
@@ -191,6 +192,10 @@ std::string error_path_findings(CampaignResult const& result, std::size_t part, 
                 "a dropped request never gets a response, so the client needs its own deadline, "
                 "such as a read timeout, an asynchronous timeout or a watchdog; TCP keepalives "
                 "and a server's statement timeout do not end the wait");
+        if (!cell->dropped.empty() && !is_waiting(*cell))
+            text += wrapped_message("  hint:    ",
+                                    "if this work is optional, as for a cache, pass --accept " +
+                                        shell_word(cell->dropped.front()));
         for (kafka::Notice const& notice : run->result.notices)
             if (notice.name == "acks-0-dropped" && notice.about.starts_with(cell->program + "["))
                 text += wrapped_message("  note:    ", notice.what);

@@ -1,10 +1,12 @@
 #include "tools/cli/runner/campaign/error_path_table.h"
 
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 
 #include "tools/cli/runner/campaign/test_details.h"
+#include "tools/cli/runner/results/findings/run_findings.h"
 
 namespace odradek::cli {
 
@@ -33,21 +35,68 @@ CellResult judge_cell(kafka::ErrorPathCell const& cell, RunRecord const& run,
                                                                  : CellResult::undecided;
 }
 
-void add_unchecked_programs(ErrorPathTable& table, kafka::Scenario const& scenario, bool has_check)
+// The inputs of a stalled program also lack their outputs, but a restart could still deliver them.
+CellHarm harm_of_cell(JudgedCell const& cell)
 {
-    std::vector<std::string> tags = scenario.tags;
-    for (kafka::Workload const& workload : scenario.workloads)
-        if (table.is_systematic && scenario.application.flows.empty() && !has_check &&
-            std::ranges::count(table.cells, workload.name, &JudgedCell::program) != 0)
-            tags.push_back(std::string{unchecked_tag} + workload.name);
-    for (std::string const& tag : std::set(tags.begin(), tags.end()))
+    CellHarm harm = CellHarm::other;
+    for (kafka::Finding const& finding : findings_of(*cell.run)) {
+        if (finding.acceptance != kafka::Acceptance::none)
+            continue;
+        if (finding.name == "group-stuck" || finding.name == "work-not-resumed")
+            return CellHarm::stall;
+        if (finding.kind == kafka::FindingKind::lost)
+            harm = CellHarm::loss;
+    }
+    return is_waiting(cell) ? CellHarm::stall : harm;
+}
+
+// A client without a timeout waits for every request to its server.
+void mark_dependent_hangs(ErrorPathTable& table, JudgedCell const& failed)
+{
+    for (JudgedCell& cell : table.cells)
+        if (cell.result == CellResult::not_run && cell.fault == kafka::OperationFault::hangs &&
+            cell.program == failed.program && cell.server == failed.server) {
+            cell.result = CellResult::dependent;
+            cell.depends_on = failed.name();
+        }
+}
+
+void add_unchecked_programs(ErrorPathTable& table, kafka::Scenario const& scenario)
+{
+    for (std::string const& tag : std::set(scenario.tags.begin(), scenario.tags.end()))
         if (tag.starts_with(unchecked_tag) &&
             std::ranges::count(scenario.application.error_paths.accepted, tag) == 0)
             table.gaps.push_back({tag, fmt::format("no flow would show a loss in {}",
                                                    tag.substr(unchecked_tag.size()))});
 }
 
+// The `fails` cell shows whether a flow depends on an operation, possibly in another run.
+void mark_unchecked_cells(ErrorPathTable& table, kafka::ErrorPathSpec const& spec)
+{
+    using Check = kafka::ErrorPathCell::Check;
+    std::set<std::string> observed;
+    for (JudgedCell const& cell : table.cells)
+        if (cell.check == Check::flow)
+            observed.insert(cell.row_name());
+    for (JudgedCell& cell : table.cells) {
+        if (cell.check == Check::none && observed.contains(cell.row_name()))
+            cell.check = Check::flow;
+        std::string const tag = std::string{unchecked_tag} + cell.program;
+        bool const is_unobserved = cell.check == Check::none && !test_details(*cell.run).has_check;
+        if (cell.result == CellResult::survived && std::ranges::count(spec.accepted, tag) == 0 &&
+            (is_unobserved || !cell.doubt.empty() ||
+             std::ranges::count(table.gaps, tag, &ErrorPathTable::Gap::name) != 0))
+            cell.result = CellResult::unchecked;
+    }
+}
+
 }  // namespace
+
+bool is_waiting(kafka::ErrorPathCell const& cell)
+{
+    return cell.fault == kafka::OperationFault::hangs &&
+           cell.reaction == kafka::ErrorPathCell::Reaction::retrying;
+}
 
 kafka::ErrorPathCell const* unrecovered_cell(RunRecord const& run)
 {
@@ -82,21 +131,22 @@ ErrorPathTable error_path_table(kafka::Scenario const& scenario,
                 *known = judged;
         }
     std::ranges::stable_sort(table.cells, {}, &JudgedCell::program);
-    add_unchecked_programs(table, scenario, !runs.empty() && test_details(*runs.front()).has_check);
+    add_unchecked_programs(table, scenario);
     if (!spec.is_enabled)
         return table;
+    mark_unchecked_cells(table, spec);
     for (JudgedCell& cell : table.cells)
-        if (cell.result == CellResult::survived &&
-            std::ranges::count(table.gaps, std::string{unchecked_tag} + cell.program,
-                               &ErrorPathTable::Gap::name) != 0)
-            cell.result = CellResult::unchecked;
+        if (cell.result == CellResult::failed) {
+            cell.harm = harm_of_cell(cell);
+            if (is_waiting(cell) && cell.parent.empty())
+                mark_dependent_hangs(table, cell);
+        }
     for (std::string const& pattern : spec.only)
         if (std::ranges::none_of(table.cells,
                                  [&](auto const& cell) { return cell.matches(pattern); }))
             table.gaps.push_back({"--only " + pattern, "it matches no cell"});
     if (table.cells.empty())
-        table.gaps.push_back(
-            {"no fault", "the programs did not process their inputs even without one"});
+        table.gaps.push_back({"no fault", "the run ended before the first one"});
     return table;
 }
 

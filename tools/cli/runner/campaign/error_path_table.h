@@ -19,21 +19,29 @@ inline constexpr std::string_view unchecked_tag = "unchecked:";
 enum class CellResult : std::uint8_t {
     omitted,  // By --only.
     not_run,
+    dependent,  // A hang of the same program on the same server has failed.
     not_reached,
     met,        // By a random fault.
     undecided,  // Its run was inconclusive, or has a violation that belongs to no cell.
-    unchecked,  // No flow would show a loss in its program.
+    unchecked,  // No check would notice if its operation never happened.
     survived,
     accepted,
     failed,
 };
-inline constexpr std::array cell_result_names{"omitted",  "not-run",   "not-reached",
-                                              "met",      "undecided", "unchecked",
-                                              "survived", "accepted",  "failed"};
+// JSON calls a dependent cell "not-run", and adds "dependsOn".
+inline constexpr std::array cell_result_names{"omitted",  "not-run",   "not-run",   "not-reached",
+                                              "met",      "undecided", "unchecked", "survived",
+                                              "accepted", "failed"};
+
+// Of a failed cell.
+enum class CellHarm : std::uint8_t { none, loss, stall, other };
+inline constexpr std::array cell_harm_names{"none", "loss", "stall", "other"};
 
 struct JudgedCell : kafka::ErrorPathCell {
     CellResult result{};
     RunRecord const* run{nullptr};
+    CellHarm harm{};
+    std::string depends_on{};
 
     char const* result_name() const
     {
@@ -60,6 +68,9 @@ struct ErrorPathTable {
 
 ErrorPathTable error_path_table(kafka::Scenario const& scenario,
                                 std::vector<RunRecord const*> const& runs);
+
+// Whether the program still waited for a dropped request when the fault ended.
+bool is_waiting(kafka::ErrorPathCell const& cell);
 
 // The cell after which the run stopped; null if the programs recovered from all.
 kafka::ErrorPathCell const* unrecovered_cell(RunRecord const& run);

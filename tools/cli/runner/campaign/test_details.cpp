@@ -37,7 +37,10 @@ Json cells_json(TestDetails const& details)
         cells.push_back({cell.program, cell.operation, cell.fault_name(), cell.parent,
                          kafka::cell_progress_names.at(static_cast<std::size_t>(cell.progress)),
                          kafka::cell_reaction_names.at(static_cast<std::size_t>(cell.reaction)),
-                         cell.attempts, cell.begin.ns, cell.end.ns, cell.error_line});
+                         cell.attempts, cell.begin.ns, cell.end.ns, cell.error_line,
+                         cell.occurrence, cell.server, cell.form, cell.input_attempts,
+                         kafka::cell_check_names.at(static_cast<std::size_t>(cell.check)),
+                         cell.doubt, cell.dropped});
     return cells;
 }
 
@@ -50,16 +53,28 @@ kafka::ErrorPathCell read_cell(Json const& json)
             ++index;
         return index;
     };
-    return {json.at(0),
-            json.at(1),
-            static_cast<kafka::OperationFault>(index_in(kafka::operation_fault_names, 2)),
-            json.at(3),
-            static_cast<Cell::Progress>(index_in(kafka::cell_progress_names, 4)),
-            static_cast<Cell::Reaction>(index_in(kafka::cell_reaction_names, 5)),
-            json.at(6),
-            {json.at(7).get<std::int64_t>()},
-            {json.at(8).get<std::int64_t>()},
-            json.at(9)};
+    Cell cell{json.at(0),
+              json.at(1),
+              static_cast<kafka::OperationFault>(index_in(kafka::operation_fault_names, 2)),
+              json.at(3),
+              static_cast<Cell::Progress>(index_in(kafka::cell_progress_names, 4)),
+              static_cast<Cell::Reaction>(index_in(kafka::cell_reaction_names, 5)),
+              json.at(6),
+              {json.at(7).get<std::int64_t>()},
+              {json.at(8).get<std::int64_t>()},
+              json.at(9)};
+    if (json.size() == 10) {  // From version 0.4.
+        cell.check = Cell::Check::others;
+        return cell;
+    }
+    json.at(10).get_to(cell.occurrence);
+    json.at(11).get_to(cell.server);
+    json.at(12).get_to(cell.form);
+    json.at(13).get_to(cell.input_attempts);
+    cell.check = static_cast<Cell::Check>(index_in(kafka::cell_check_names, 14));
+    json.at(15).get_to(cell.doubt);
+    json.at(16).get_to(cell.dropped);
+    return cell;
 }
 
 }  // namespace

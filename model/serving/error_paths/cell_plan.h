@@ -1,0 +1,24 @@
+// Derives the cells of the table from the operations that the programs have shown.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <vector>
+
+#include "model/serving/error_paths/operation_faults.h"
+
+namespace odradek::kafka::serving {
+
+// How many rows an operation gets: one for each of its occurrences for an input, or none.
+using RowCounter = std::function<std::uint64_t(OperationKey const&, OperationFaults::Usage const&)>;
+
+// By program, and in the order of the operations' first use.
+std::vector<ErrorPathCell> plan_cells(OperationFaults const& faults, bool has_failover,
+                                      RowCounter const& occurrences);
+
+inline OperationKey key_of(ErrorPathCell const& cell) { return {cell.program, cell.operation}; }
+
+// Whether the fault can be injected again, to reach an operation of its error handling.
+bool can_be_repeated(OperationFault fault);
+
+}  // namespace odradek::kafka::serving

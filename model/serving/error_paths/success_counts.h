@@ -1,0 +1,37 @@
+// Counts the requests of each operation that a server has carried out, since the last clear().
+//
+// A request counts from the moment it is passed on, unless the server reports an error. A program
+// cannot know the outcome of a request without a response, and may rightly find it done later.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/serving/error_paths/operation_names.h"
+
+namespace odradek::kafka::serving {
+
+class SuccessCounts {
+public:
+    struct Count {
+        std::uint64_t total{0};
+        std::uint64_t distinct{0};  // Identical requests or records count once.
+    };
+
+    void add(std::string const& program, std::uint32_t client, ProgramOperation const& operation);
+    void remove(std::string const& program, std::uint32_t client,
+                ProgramOperation const& operation);
+    Count of(OperationKey const& key) const;
+    void clear() { contents_.clear(); }
+
+private:
+    using Contents = std::map<OperationKey, std::map<std::uint64_t, std::uint64_t>>;
+
+    Contents contents_;                              // How often each content has succeeded.
+    std::map<std::uint32_t, Contents> uncommitted_;  // In Kafka transactions, by client.
+};
+
+}  // namespace odradek::kafka::serving
