@@ -13,6 +13,7 @@
 #include "tools/cli/programs/run/free_space.h"
 #include "tools/cli/programs/run/program_driver.h"
 #include "tools/cli/programs/run/query_schedule.h"
+#include "tools/cli/programs/run/row_states.h"
 #include "tools/cli/programs/run/saved_secrets.h"
 #include "tools/cli/programs/run/topic_files.h"
 #include "tools/cli/programs/run/virtual_addresses.h"
@@ -119,10 +120,13 @@ private:
             for (std::uint32_t i = 0; i < launches_.query_count(); ++i)
                 results_.push_back(query_result(*request_.scenario, i,
                                                 run(launches_.query(i), !settings_.real_time)));
+            if (request_.scenario->application.error_paths.is_enabled)
+                row_states_.read(*request_.scenario, launches_, run);
             run_check(run);
         });
         cluster_.close_logs();
         cluster_.finish(std::move(results_), record);
+        row_states_.add_to(record.result);
     }
 
     // In real time, the driver starts the cluster's clock, so the setup command comes first.
@@ -181,6 +185,7 @@ private:
     ProgramCluster cluster_;
     // The results of the queries and the check command.
     std::vector<kafka::ExternalInput> results_;
+    RowStates row_states_;
 };
 
 }  // namespace

@@ -14,6 +14,7 @@ sources += files(
   'query_schedule.cpp',
   'real_time_driver.cpp',
   'request_variables.cpp',
+  'row_states.cpp',
   'saved_secrets.cpp',
   'slow_run_monitor.cpp',
   'start_monitor.cpp',
