@@ -86,6 +86,13 @@ void OperationFaults::count_successes(std::string const& program, ProgramExchang
         latest_[request.link] = std::move(passed);
 }
 
+void OperationFaults::on_rows(std::string const& program, ProgramLink link, std::uint64_t rows)
+{
+    if (auto const found = latest_.find(link); found != latest_.end())
+        for (ProgramOperation const& operation : found->second)
+            successes_.add_rows({program, operation.name}, rows);
+}
+
 void OperationFaults::on_error(ProgramContext const& context, ProgramExchange const& response)
 {
     std::string const& program = program_of_client(context.cluster, response.client);
@@ -102,6 +109,10 @@ Interception OperationFaults::intercept(ProgramContext const& context, Aimed& ai
     constexpr std::uint64_t quick_failures = 40;
     aimed.passed += std::max<std::size_t>(operation.contents.size(), 1);
     if (aimed.passed < aimed.occurrence)
+        return Interception::pass;
+    auto const was_hit = [&](std::uint64_t content) { return aimed.by_content.contains(content); };
+    if (aimed.all.count != 0 && aimed.scope != Scope::all &&
+        (aimed.scope == Scope::none || std::ranges::none_of(operation.contents, was_hit)))
         return Interception::pass;
     aimed.link = request.link;
     if (aimed.fault == OperationFault::response_lost || aimed.fault == OperationFault::killed_after)
@@ -177,9 +188,9 @@ bool OperationFaults::refuses(Key const& key) const
     });
 }
 
-void OperationFaults::aim(Key key, OperationFault fault, std::uint64_t occurrence)
+void OperationFaults::aim(Key key, OperationFault fault, std::uint64_t occurrence, Scope scope)
 {
-    aimed_.push_back({std::move(key), fault, occurrence});
+    aimed_.push_back({std::move(key), fault, occurrence, scope});
 }
 
 Interception OperationFaults::silence(ProgramLink link, sim::Instant until)

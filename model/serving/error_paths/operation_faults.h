@@ -56,10 +56,13 @@ public:
 
         void add(sim::Instant now);
     };
+    // The requests that a persistent fault hits after its first one.
+    enum class Scope : std::uint8_t { all, identical, none };
     struct Aimed {
         Key key;
         OperationFault fault{};
         std::uint64_t occurrence{1};  // The fault begins with this request or record.
+        Scope scope{};
         std::uint64_t passed{0};
         std::optional<ProgramLink> link{};  // Of the latest request from that occurrence on.
         Attempts all{};
@@ -78,12 +81,13 @@ public:
     Interception on_response(ProgramContext const& context, ProgramExchange const& response);
     // The server has refused these records, or else the latest requests on the stream.
     void on_error(ProgramContext const& context, ProgramExchange const& response);
+    void on_rows(std::string const& program, ProgramLink link, std::uint64_t rows);
     // The requests that still await a response have met this fault.
     void on_closed(ProgramLink link, OperationFault fault);
     ProgramOperations pending(ProgramLink link) const;
     bool refuses(Key const& key) const;  // True from the first failed attempt on.
 
-    void aim(Key key, OperationFault fault, std::uint64_t occurrence);
+    void aim(Key key, OperationFault fault, std::uint64_t occurrence, Scope scope = {});
     Aimed const& last_aimed() const { return aimed_.back(); }
     // True if a connection is still open on which a request or response was dropped.
     bool is_awaited() const { return !silenced_.empty(); }

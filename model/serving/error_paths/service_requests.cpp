@@ -174,7 +174,7 @@ ProgramOperations ServiceRequestReader::on_request(std::string_view bytes)
     return found;
 }
 
-bool ServiceRequestReader::on_response(std::string_view bytes)
+RequestOutcome ServiceRequestReader::on_response(std::string_view bytes)
 {
     bool const is_first = std::exchange(awaits_response_, false);
     if (std::exchange(awaits_statement_id_, false))
@@ -182,37 +182,57 @@ bool ServiceRequestReader::on_response(std::string_view bytes)
             prepared_[last_prepared_statement];
     switch (type_) {
     case ServiceSpec::Type::postgresql:
-        return has_postgresql_error(bytes);
+        return read_postgresql_response(bytes);
     case ServiceSpec::Type::mariadb:
-        return is_first && request_bytes_from(bytes, 3).starts_with("\x01\xff");
+        return {is_first && request_bytes_from(bytes, 3).starts_with("\x01\xff")};
     case ServiceSpec::Type::redis:
-        return is_first && bytes.starts_with('-');
+        return {is_first && bytes.starts_with('-')};
     case ServiceSpec::Type::mongodb:
-        return is_first && bytes.find("\2errmsg") != std::string_view::npos;
+        return {is_first && bytes.find("\2errmsg") != std::string_view::npos};
     default:
-        return is_first && bytes.starts_with("HTTP/1.") && request_bytes_from(bytes, 9) >= "4";
+        return {is_first && bytes.starts_with("HTTP/1.") && request_bytes_from(bytes, 9) >= "4"};
     }
 }
 
-bool ServiceRequestReader::has_postgresql_error(std::string_view bytes)
+// "INSERT 0 3", "DELETE 3", "COMMIT"
+std::uint64_t ServiceRequestReader::rows_of_command(std::string_view tag)
+{
+    std::uint64_t rows = 0;
+    std::string_view const number = request_bytes_from(tag, tag.rfind(' ') + 1);
+    std::from_chars(number.data(), number.data() + number.size(), rows);
+    if (tag.starts_with("COMMIT"))
+        return std::exchange(transaction_rows_, 0);
+    transaction_rows_ =
+        tag.starts_with("BEGIN") ? 0 : transaction_rows_ + (tag.starts_with("SELECT") ? 0 : rows);
+    return rows;
+}
+
+RequestOutcome ServiceRequestReader::read_postgresql_response(std::string_view bytes)
 {
     constexpr std::size_t header_bytes = 5;
-    bool has_error = false;
+    RequestOutcome outcome;
     while (!bytes.empty()) {
         std::size_t const skipped = std::min(unread_response_, bytes.size());
         unread_response_ -= skipped;
+        if (command_tag_)
+            command_tag_->append(bytes.substr(0, skipped));
+        if (command_tag_ && unread_response_ == 0) {
+            outcome.rows += rows_of_command(*command_tag_);
+            command_tag_.reset();
+        }
         std::string_view const part = bytes.substr(skipped, header_bytes - response_header_.size());
         bytes.remove_prefix(skipped + part.size());
         if ((response_header_ += part).size() < header_bytes)
             continue;
-        has_error |= response_header_.front() == 'E';
-        unread_response_ =
-            std::max<std::size_t>(
-                request_number(response_header_.begin() + 1, response_header_.end()), 4) -
-            4;
+        outcome.has_failed |= response_header_.front() == 'E';
+        if (response_header_.front() == 'C')
+            command_tag_.emplace();
+        std::size_t const size =
+            request_number(response_header_.begin() + 1, response_header_.end());
+        unread_response_ = std::max<std::size_t>(size, 4) - 4;
         response_header_.clear();
     }
-    return has_error;
+    return outcome;
 }
 
 std::size_t ServiceRequestReader::read_message(std::string_view bytes, ProgramOperations& found)

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -13,14 +14,20 @@
 
 namespace odradek::kafka::serving {
 
+// Of the latest request, as far as a part of its response shows.
+struct RequestOutcome {
+    bool has_failed{false};
+    std::uint64_t rows{
+        0};  // Only PostgreSQL: those of the statement, or of a committed transaction.
+};
+
 class ServiceRequestReader {
 public:
     ServiceRequestReader(std::string server, ServiceSpec::Type type);
 
     // Those that these bytes complete, and then the one for the connection.
     ProgramOperations on_request(std::string_view bytes);
-    // True if these bytes report that the latest request has failed.
-    bool on_response(std::string_view bytes);
+    RequestOutcome on_response(std::string_view bytes);
 
 private:
     // These return the size of the first message, or 0 if it is incomplete.
@@ -28,7 +35,8 @@ private:
     std::size_t read_postgresql(std::string_view bytes, ProgramOperations& found);
     std::size_t read_mariadb(std::string_view bytes, ProgramOperations& found);
     std::size_t read_call(std::string_view bytes, ProgramOperations& found);
-    bool has_postgresql_error(std::string_view bytes);
+    RequestOutcome read_postgresql_response(std::string_view bytes);
+    std::uint64_t rows_of_command(std::string_view tag);
 
     std::string server_;
     ServiceSpec::Type type_;
@@ -39,6 +47,8 @@ private:
     bool awaits_response_{false};
     std::string response_header_;     // Of PostgreSQL's current message, while it is incomplete.
     std::size_t unread_response_{0};  // The rest of that message.
+    std::optional<std::string> command_tag_;  // If that message is CommandComplete.
+    std::uint64_t transaction_rows_{0};
     bool is_http_{false};
 };
 

@@ -35,7 +35,15 @@ SuccessCounts::Count SuccessCounts::of(OperationKey const& key) const
     if (auto const found = contents_.find(key); found != contents_.end())
         for (auto const& [content, count] : found->second)
             sum = {sum.total + count, sum.distinct + 1};
+    if (auto const found = rows_.find(key); found != rows_.end())
+        sum.rows = found->second;
     return sum;
+}
+
+void SuccessCounts::clear()
+{
+    contents_.clear();
+    rows_.clear();
 }
 
 }  // namespace odradek::kafka::serving

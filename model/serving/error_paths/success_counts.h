@@ -19,19 +19,22 @@ public:
     struct Count {
         std::uint64_t total{0};
         std::uint64_t distinct{0};  // Identical requests or records count once.
+        std::uint64_t rows{0};      // As reported by a database.
     };
 
     void add(std::string const& program, std::uint32_t client, ProgramOperation const& operation);
     void remove(std::string const& program, std::uint32_t client,
                 ProgramOperation const& operation);
+    void add_rows(OperationKey const& key, std::uint64_t rows) { rows_[key] += rows; }
     Count of(OperationKey const& key) const;
-    void clear() { contents_.clear(); }
+    void clear();
 
 private:
     using Contents = std::map<OperationKey, std::map<std::uint64_t, std::uint64_t>>;
 
     Contents contents_;                              // How often each content has succeeded.
     std::map<std::uint32_t, Contents> uncommitted_;  // In Kafka transactions, by client.
+    std::map<OperationKey, std::uint64_t> rows_;
 };
 
 }  // namespace odradek::kafka::serving

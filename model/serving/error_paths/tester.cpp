@@ -262,6 +262,7 @@ void ErrorPathTester::end_cell(TestedSystem const& system)
         return rounds_.begin(system.context);
     }
     suspected_.clear();
+    scope_ = {};
     if (ErrorPathCell& cell = cells_[current_]; cell.progress == CellProgress::healed) {
         cell.progress = CellProgress::recovered;
         add_cells(system.context, &cell);
@@ -301,7 +302,7 @@ void ErrorPathTester::begin_cell(TestedSystem const& system)
             occurrence = cell.occurrence;
         }
     faults_.aim(key_of(next), starts_in_outage(next, faults_) ? OperationFault::fails : next.fault,
-                next.occurrence);
+                next.occurrence, scope_);
     stage_ = Stage::fault;
     next.progress = CellProgress::not_reached;
     next.reaction = {};
@@ -413,6 +414,7 @@ void ErrorPathTester::end_fault(ProgramContext const& context)
     OperationFaults::Aimed const aimed = faults_.last_aimed();
     faults_.heal(context);
     cell.end = context.now();
+    fault_end_ = {cell.end, context.cluster.engine().last().event.seq};
     cell.attempts = aimed.all.count;
     cell.input_attempts =
         cell.reaction == ErrorPathCell::Reaction::retrying ? attempts_before_giving_up(aimed) : 0;

@@ -77,10 +77,12 @@ private:
     Shortfalls shortfalls(TestedSystem const& system) const;
     void await_late_work(TestedSystem const& system);
     std::string find_substitute() const;
+    bool needs_narrow_fault(TestedSystem const& system) const;
     void judge_shortfalls(TestedSystem const& system, Shortfalls found);
     void continue_control(TestedSystem const& system);
     void end_control(TestedSystem const& system, Shortfalls const& found);
-    void report_shortfalls(ProgramContext const& context, Shortfalls const& found);
+    void repeat_cell(TestedSystem const& system);
+    void report_shortfalls(Shortfalls const& found);
 
     ErrorPathSpec const* spec_;  // In the scenario, which copies of the cluster share.
     bool has_failover_;
@@ -96,8 +98,10 @@ private:
     std::size_t healthy_operations_{0};  // At the first.
     std::uint64_t warm_up_inputs_{0};
     std::uint64_t held_inputs_{0};
+    OperationFaults::Scope scope_{};
     bool has_killed_{false};
     std::optional<sim::Instant> queried_;  // During the current fault.
+    check::Moment fault_end_;
     WorkAudit audit_;
     Shortfalls suspected_;  // In the first attempt at the current cell.
     unsigned control_rounds_{0};

@@ -19,8 +19,11 @@ namespace {
 
 std::string shortfall_text(WorkAudit::Shortfall const& shortfall)
 {
-    return fmt::format("`{}` of {} succeeded {} times instead of {}", shortfall.key.second,
-                       shortfall.key.first, shortfall.found, shortfall.expected);
+    return fmt::format("`{}` of {} succeeded {} instead of {}", shortfall.key.second,
+                       shortfall.key.first,
+                       shortfall.is_in_rows ? fmt::format("for {} rows", shortfall.found)
+                                            : fmt::format("{} times", shortfall.found),
+                       shortfall.expected);
 }
 
 bool has_shortfall(std::vector<WorkAudit::Shortfall> const& shortfalls, OperationKey const& key)
@@ -102,7 +105,7 @@ void ErrorPathTester::assign_checks(ProgramContext const& context)
                                  has_group_without_output(context, cell.program)
                              ? none
                              : others;
-        else if (counts && audit_.per_step(key) != 0 && !optional.contains(key))
+        else if (counts && audit_.has_rate(key) && !optional.contains(key))
             cell.check = count;
         else if (cell.check != flow)
             cell.check = none;
@@ -133,10 +136,9 @@ bool ErrorPathTester::awaits_dependence_test(TestedSystem const& system)
 
 // -- Shortfalls
 
-std::vector<WorkAudit::Shortfall> ErrorPathTester::shortfalls(TestedSystem const& system) const
+ErrorPathTester::Shortfalls ErrorPathTester::shortfalls(TestedSystem const& system) const
 {
-    std::vector<WorkAudit::Shortfall> found =
-        audit_.shortfalls(system, faults_.successes(), rounds_.steps());
+    Shortfalls found = audit_.shortfalls(system, faults_.successes(), rounds_.steps());
     std::erase_if(found, [&](WorkAudit::Shortfall const& one) {
         return std::ranges::none_of(cells_, [&](ErrorPathCell const& cell) {
             return cell.check == ErrorPathCell::Check::count && key_of(cell) == one.key;
@@ -154,7 +156,7 @@ void ErrorPathTester::await_late_work(TestedSystem const& system)
     ProgramContext const& context = system.context;
     if (std::exchange(stage_, Stage::late_work) != Stage::late_work)
         stage_begin_ = context.now();
-    std::vector<WorkAudit::Shortfall> const found = shortfalls(system);
+    Shortfalls const found = shortfalls(system);
     sim::Duration const waited = context.now() - stage_begin_;
     sim::Duration const rest = context.cluster.scenario().application.drain - waited;
     if (!found.empty() && rest > 0_s) {
@@ -179,28 +181,36 @@ std::string ErrorPathTester::find_substitute() const
     return {};
 }
 
-void ErrorPathTester::judge_shortfalls(TestedSystem const& system,
-                                       std::vector<WorkAudit::Shortfall> found)
+// A persistent fault also hits the other occurrences. If one of those makes the input fail, that
+// would excuse the loss of this one.
+bool ErrorPathTester::needs_narrow_fault(TestedSystem const& system) const
+{
+    ErrorPathCell const& cell = cells_[current_];
+    return scope_ == OperationFaults::Scope::all && is_persistent(cell.fault) &&
+           audit_.per_step(key_of(cell)) > 1 && audit_.excused_inputs(system, rounds_.steps()) != 0;
+}
+
+void ErrorPathTester::judge_shortfalls(TestedSystem const& system, Shortfalls found)
 {
     ErrorPathCell& cell = cells_[current_];
-    std::vector<WorkAudit::Shortfall> const first = std::exchange(suspected_, {});
+    Shortfalls const first = std::exchange(suspected_, {});
     std::string const substitute = found.empty() ? "" : find_substitute();
     if (!substitute.empty()) {
         cell.doubt = fmt::format("{}, and `{}` happened instead; if that stores a dead letter, "
                                  "declare it as a flow's \"deadLetter\"",
                                  shortfall_text(found.front()), substitute);
     } else if (faults_.is_awaited() && has_shortfall(found, key_of(cell))) {
-        return report_shortfalls(system.context, found);  // It is still waiting for the response.
+        return report_shortfalls(found);  // It is still waiting for the response.
     } else if (!found.empty() && first.empty()) {
         suspected_ = std::move(found);
         faults_.close_silenced(system.context, sim::Instant::never());
         audit_.begin_period(system, faults_.successes(), rounds_.steps());
         return continue_control(system);
     } else if (!first.empty()) {
-        std::vector<WorkAudit::Shortfall> again = found;
+        Shortfalls again = found;
         std::erase_if(again, [&](auto const& one) { return !has_shortfall(first, one.key); });
         if (!again.empty())
-            return report_shortfalls(system.context, again);
+            return report_shortfalls(again);
         found.insert(found.end(), first.begin(), first.end());
         for (WorkAudit::Shortfall const& one : found)
             if (one.is_hidden_by_repeats)  // Two inputs can have the same request by chance.
@@ -211,6 +221,11 @@ void ErrorPathTester::judge_shortfalls(TestedSystem const& system,
                faults_.successes().of(key_of(cell)).total == 0 &&
                audit_.excused_inputs(system, rounds_.steps()) != 0) {
         cell.doubt = "it gave up on this part of its error handling, which no check observes";
+    } else if (needs_narrow_fault(system)) {
+        scope_ = audit_.has_distinct_requests(key_of(cell)) ? OperationFaults::Scope::identical
+                                                            : OperationFaults::Scope::none;
+        faults_.close_silenced(system.context, sim::Instant::never());
+        return repeat_cell(system);
     }
     end_cell(system);
 }
@@ -224,8 +239,7 @@ void ErrorPathTester::continue_control(TestedSystem const& system)
     rounds_.begin(system.context);
 }
 
-void ErrorPathTester::end_control(TestedSystem const& system,
-                                  std::vector<WorkAudit::Shortfall> const& found)
+void ErrorPathTester::end_control(TestedSystem const& system, Shortfalls const& found)
 {
     ErrorPathCell& cell = cells_[current_];
     control_rounds_ = 0;
@@ -239,12 +253,16 @@ void ErrorPathTester::end_control(TestedSystem const& system,
     std::erase_if(suspected_, [&](auto const& one) { return has_shortfall(found, one.key); });
     if (suspected_.empty())
         return end_cell(system);
-    earlier_faults_.emplace_back(cell.begin, cell.end);
+    repeat_cell(system);
+}
+
+void ErrorPathTester::repeat_cell(TestedSystem const& system)
+{
+    earlier_faults_.emplace_back(cells_[current_].begin, cells_[current_].end);
     begin_cell(system);
 }
 
-void ErrorPathTester::report_shortfalls(ProgramContext const& context,
-                                        std::vector<WorkAudit::Shortfall> const& found)
+void ErrorPathTester::report_shortfalls(Shortfalls const& found)
 {
     MessageParts parts{shortfall_text(found.front()),
                        "it succeeds for every input without the fault, and no dead letter or "
@@ -254,9 +272,9 @@ void ErrorPathTester::report_shortfalls(ProgramContext const& context,
             parts.quoted_lines.push_back("also " + shortfall_text(one));
         cells_[current_].dropped.push_back(ErrorPathCell{one.key.first, one.key.second}.row_name());
     }
-    check::Violation violation = check::violation_of(
-        {metadata_topic, 0}, {context.now(), context.cluster.engine().last().event.seq},
-        found.front().expected - found.front().found, joined_message(parts));
+    check::Violation violation =
+        check::violation_of({metadata_topic, 0}, fault_end_,
+                            found.front().expected - found.front().found, joined_message(parts));
     violation.parts = std::move(parts);
     violation.signature = found.front().key.second;
     findings_.verdicts.exercised(law("output-missing"));
@@ -269,7 +287,7 @@ void ErrorPathTester::on_drain_end(TestedSystem const& system)
 {
     if (!awaits_recovery() || !cells_[current_].dropped.empty())
         return;
-    std::vector<WorkAudit::Shortfall> found = shortfalls(system);
+    Shortfalls found = shortfalls(system);
     found.insert(found.end(), suspected_.begin(), suspected_.end());
     if (!found.empty())
         cells_[current_].doubt = shortfall_text(found.front());

@@ -25,10 +25,14 @@ void WorkAudit::end_healthy_round(TestedSystem const& system, SuccessCounts cons
     for (OperationKey const& key : operations) {
         SuccessCounts::Count const count = counts.of(key);
         Rate& rate = rates_[key];
-        if (is_first && healthy_inputs_ != 0)
-            rate.per_step = count.total / healthy_steps_;
-        if (count.total != rate.per_step * healthy_steps_)
-            rate.per_step = 0;
+        auto const update = [&](std::uint64_t& expected, std::uint64_t total) {
+            if (is_first && healthy_inputs_ != 0)
+                expected = total / healthy_steps_;
+            if (total != expected * healthy_steps_)
+                expected = 0;
+        };
+        update(rate.per_step, count.total);
+        update(rate.rows_per_step, count.rows);
         rate.is_distinct = count.distinct == count.total;
     }
 }
@@ -37,6 +41,16 @@ std::uint64_t WorkAudit::per_step(OperationKey const& key) const
 {
     auto const found = rates_.find(key);
     return found != rates_.end() ? found->second.per_step : 0;
+}
+
+bool WorkAudit::has_rate(OperationKey const& key) const
+{
+    return per_step(key) != 0 || (rates_.contains(key) && rates_.at(key).rows_per_step != 0);
+}
+
+bool WorkAudit::has_distinct_requests(OperationKey const& key) const
+{
+    return rates_.contains(key) && rates_.at(key).is_distinct;
 }
 
 // The drain phase sends inputs of its own.
@@ -73,6 +87,8 @@ std::vector<WorkAudit::Shortfall> WorkAudit::shortfalls(TestedSystem const& syst
         if (std::uint64_t const done = rate.is_distinct ? count.distinct : count.total;
             done < expected)
             found.push_back({key, expected, done, count.total >= expected});
+        else if (rate.per_step == 0 && count.rows < owed * rate.rows_per_step)
+            found.push_back({key, owed * rate.rows_per_step, count.rows, false, true});
     }
     return found;
 }
@@ -83,7 +99,7 @@ void WorkAudit::withdraw(Shortfall const& shortfall)
     if (shortfall.is_hidden_by_repeats)
         rate.is_distinct = false;
     else
-        rate.per_step = 0;
+        rate = {};
 }
 
 }  // namespace odradek::kafka::serving

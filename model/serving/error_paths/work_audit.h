@@ -21,6 +21,7 @@ public:
         std::uint64_t expected{0};
         std::uint64_t found{0};
         bool is_hidden_by_repeats{false};  // Only the distinct requests are too few.
+        bool is_in_rows{false};
     };
 
     // `steps` is always the number sent since the start of the run.
@@ -30,6 +31,8 @@ public:
                            std::uint64_t steps, std::vector<OperationKey> const& operations);
     // 0 if the operation has no constant rate, as with a timer, a batch or a branch.
     std::uint64_t per_step(OperationKey const& key) const;
+    bool has_rate(OperationKey const& key) const;  // Of requests, or else of their rows.
+    bool has_distinct_requests(OperationKey const& key) const;
     // The inputs of this period that need no work, beyond their share in the healthy rounds.
     std::uint64_t excused_inputs(TestedSystem const& system, std::uint64_t steps) const;
     std::vector<Shortfall> shortfalls(TestedSystem const& system, SuccessCounts const& counts,
@@ -39,6 +42,7 @@ public:
 private:
     struct Rate {
         std::uint64_t per_step{0};
+        std::uint64_t rows_per_step{0};  // For a batch.
         bool is_distinct{false};  // No two requests were identical, so a repeat does not count.
     };
 

@@ -154,8 +154,11 @@ bool Gateway::intercepts_stream_output(World const& world, ExternalOutput const&
     if (output.kind != ExternalOutput::Kind::stream_data)
         return false;
     OperationFaults& faults = *operation_faults(client);
-    if (stream->second.reader.on_response(output.bytes))
+    RequestOutcome const outcome = stream->second.reader.on_response(output.bytes);
+    if (outcome.has_failed)
         faults.on_error(program_context(world), {link, client, {}});
+    else if (outcome.rows != 0)
+        faults.on_rows(program_of_client(world.cluster, client), link, outcome.rows);
     Interception const decision =
         faults.on_response(program_context(world), {link, client, faults.pending(link)});
     if (decision == Interception::disconnect)

@@ -40,16 +40,41 @@ TEST_CASE("service requests: SQL is named by its verb and table")
               "db INSERT orders;"},
              {"SELECT id FROM outbox FOR UPDATE SKIP LOCKED", "db SELECT outbox?"},
              {"WITH a AS (SELECT 1 FROM b) DELETE FROM outbox", "db DELETE outbox;"},
-             {"UPDATE a SET a.b = f(1, 2), c = 'x, y = 1' WHERE d = 1", "db UPDATE a SET b,c;"},
-             {"UPDATE a SET b=1,c=2,d=3,e=4,f=5", "db UPDATE a SET b,c,d+2;"},
+             {"UPDATE a SET a.b = f(1, 2), c = 'x, y = 1' WHERE d = 1", "db UPDATE a;"},
              {"SELECT place_order(1)", "db SELECT place_order;"},
              {"SET a = 1; SELECT 1; SELECT oid FROM pg_catalog.pg_type; -- ping", ""},
-             {"BEGIN; UPDATE a SET b = 1; COMMIT",
-              "db UPDATE a SET b?db COMMIT of UPDATE a SET b;"},
+             {"BEGIN; UPDATE a SET b = 1; COMMIT", "db UPDATE a?db COMMIT of UPDATE a;"},
              {"BEGIN; DELETE FROM a; ROLLBACK; BEGIN; COMMIT", "db DELETE a?"}}) {
         ServiceRequestReader reader("db", ServiceSpec::Type::postgresql);
         CHECK(operation_names(reader, postgresql_message('Q', statement)) == expected);
     }
+}
+
+TEST_CASE("service requests: a form has no values, and the same words for any number of rows")
+{
+    ServiceRequestReader reader("db", ServiceSpec::Type::postgresql);
+    for (char const* const rows : {"('x', 1)", "($1, NULL), ($2, true)"})
+        CHECK(reader.on_request(postgresql_message('Q', "INSERT INTO a (b, c) VALUES "s + rows))
+                  .front()
+                  .form == "insert into a b c values");
+    ServiceRequestReader redis("db", ServiceSpec::Type::redis);
+    CHECK(redis.on_request("*2\r\n$4\r\nINCR\r\n$14\r\nuser:7-beef:ok\r\n").front().form ==
+          "user:ok");
+}
+
+TEST_CASE("service requests: PostgreSQL's outcome is found wherever its response is split")
+{
+    std::string const success =
+        postgresql_message('D', "E") + postgresql_message('C', "INSERT 0 12");
+    for (std::string const& response : {success, success + postgresql_message('E', "S")})
+        for (std::size_t split = 0; split <= response.size(); ++split) {
+            ServiceRequestReader reader("db", ServiceSpec::Type::postgresql);
+            reader.on_request("\0\0\0\x08\x04\xd2\x16\x2f"s);  // SSLRequest
+            RequestOutcome const first = reader.on_response("N" + response.substr(0, split));
+            RequestOutcome const second = reader.on_response(response.substr(split));
+            CHECK((first.has_failed || second.has_failed) == (response != success));
+            CHECK(first.rows + second.rows == 12);
+        }
 }
 
 TEST_CASE("service requests: a prepared statement counts when it runs")
@@ -66,7 +91,7 @@ TEST_CASE("service requests: a prepared statement counts when it runs")
     CHECK(operation_names(mariadb, mariadb_command('\3', "SET autocommit=0") +
                                        mariadb_command('\x17', "\7\0\0\0"s) +
                                        mariadb_command('\3', "commit")) ==
-          "db UPDATE a SET b?db COMMIT of UPDATE a SET b;");
+          "db UPDATE a?db COMMIT of UPDATE a;");
 }
 
 TEST_CASE("service requests: Redis, MongoDB and HTTP have their own names")
