@@ -9,6 +9,7 @@ from harness import ProgramTest, fixture, main
 CORRECT = "insist(lambda: send('bills'))"
 PARKS = "send('bills') or insist(lambda: send('parked'))"
 SEND_FAILS = "app:produce-bills:fails"
+PARKED_FAILS = "app:produce-parked:fails"
 BANK = r"""
 import socket
 listener = socket.create_server(('127.0.0.1', 21400))
@@ -38,10 +39,15 @@ class Case(ProgramTest):
                                    "template": {"value": "{uuid}"}}},
             "application": self.application}
 
+    def add_bank(self):
+        self.scenario["services"] = {"bank": {"command": [sys.executable, "-S", "-c", BANK],
+                                              "port": 21400}}
+
     def table(self, code, *handlers, only=(), options=()):
         """Returns the results of the cells that ran, by name."""
         found, self.document, self.errors = self.run_test(
             self.scenario, "--error-paths", *(f"--only={one}" for one in only), *options,
+            "--allow-programs",
             command=fixture("error_handler", *handlers))
         self.paths = self.document["variants"][0]["errorPaths"]
         self.cells = {cell["name"]: cell for cell in self.paths["cells"]}
@@ -107,15 +113,14 @@ class Table(Case):
 
     def test_a_write_of_the_recovery_gets_a_row(self):
         handler = f"send('bills') or {CORRECT} or send('parked') or time.sleep(1e6)"
-        results = self.table(1, handler, only=[SEND_FAILS, "app:produce-parked:fails"])
+        results = self.table(1, handler, only=[SEND_FAILS, PARKED_FAILS])
         self.assertEqual(list(results.values()), ["survived", "failed"])
 
     def test_a_call_needs_a_check_of_its_status_and_a_timeout(self):
-        self.scenario["services"] = {"bank": {"command": [sys.executable, "-S", "-c", BANK],
-                                              "port": 21400}}
+        self.add_bank()
         self.flow["output"] = {"line": "paid {id}"}
         for code, handler in (0, "insist(post)"), (1, "post()"), (1, "insist(lambda: post(None))"):
-            self.table(code, handler, only=["app:bank-POST-/pay/ID"], options=["--allow-programs"])
+            self.table(code, handler, only=["app:bank-POST-/pay/ID"])
 
     def test_random_seeds_report_their_coverage(self):
         self.scenario["timeline"] = [{"at": "10s", "do": "drop-response",
@@ -124,6 +129,77 @@ class Table(Case):
         cells = document["variants"][0]["errorPaths"]["cells"]
         self.assertEqual((code, [cell["name"] for cell in cells if cell["result"] == "met"]),
                          (0, ["app:produce-bills:response-lost"]))
+
+
+class Counts(Case):
+    def test_a_dropped_send_fails_without_a_flow_unless_it_is_accepted(self):
+        handler = CORRECT + "; send('parked')"
+        self.table(1, handler, only=[PARKED_FAILS])
+        cell = self.cells[PARKED_FAILS]
+        self.assertEqual((cell["harm"], cell["dropped"]), ("loss", ["app:produce-parked"]))
+        self.table(0, handler, only=[SEND_FAILS], options=["--accept", "app:produce-parked"])
+
+    def test_each_occurrence_gets_its_own_faults(self):
+        handler = CORRECT + "; insist(lambda: send('parked')); send('parked', order + b'!')"
+        second = "app:produce-parked-#2:fails"
+        self.assertEqual(self.table(1, handler, only=[PARKED_FAILS, second]),
+                         {PARKED_FAILS: "survived", second: "failed"})
+
+    def test_the_dead_letter_of_another_occurrence_does_not_excuse_a_loss(self):
+        self.scenario["topics"]["events"] = self.scenario["topics"]["bills"]
+        handler = (f"{CORRECT}; send('events', order + b'!'); "
+                   "send('events') or insist(lambda: send('parked'))")
+        self.table(1, handler, only=["app:produce-events:fails"])
+
+    def test_a_repeat_does_not_hide_a_loss(self):
+        handler = (f"{CORRECT}; path = os.environ['TMPDIR'] + '/' + order.decode()\n"
+                   "again = os.path.exists(path); open(path, 'w').close()\n"
+                   "insist(lambda: send('parked'))\n"
+                   "again or insist(lambda: send('parked', order + b'!'))")
+        self.table(1, handler, only=["app:produce-parked:killed-after"])
+
+    def test_work_that_ends_by_itself_is_no_failure(self):
+        handler = CORRECT + "; offsets['orders'] > 48 or send('parked')"
+        self.assertIn("unchecked", self.table(2, handler, only=["app:produce-bills"]).values())
+
+    def test_an_unknown_write_in_its_place_is_a_doubt(self):
+        self.application["flows"] = []
+        self.assertEqual(self.table(2, PARKS, only=[SEND_FAILS]), {SEND_FAILS: "unchecked"})
+        self.assertIn("produce parked", self.cells[SEND_FAILS]["doubt"])
+
+    def test_segments_that_vary_are_ids(self):
+        self.add_bank()
+        name = "bytes(97 + byte % 26 for byte in os.urandom(9))"
+        handler = "".join(f"insist(lambda: post(5, b'/%s/{end}' % {name})); " for end in "abc")
+        self.table(0, handler + CORRECT, only=["*:*:response-lost"])
+        self.assertEqual({cell["operation"] for cell in self.cells.values()
+                          if "POST" in cell["operation"]},
+                         {f"bank POST /ID/{end}" for end in "abc"})
+
+    def test_the_rows_are_limited(self):
+        self.scenario["topics"] |= {f"t{n}": {"partitions": 1, "replicationFactor": 3}
+                                    for n in range(20)}
+        handler = CORRECT + "\nfor n in range(20): kafka.produce(f't{n}', 0, [(None, b'x')] * 10)"
+        self.assertEqual(self.table(2, handler), {})
+        text = self.odradek("replay", self.document["results"][0]["folder"], code=2).stdout
+        self.assertIn("has 203 rows, and the limit is 200", " ".join(text.split()))
+
+
+class Causes(Case):
+    def test_one_endless_wait_stands_for_the_others_on_that_server(self):
+        self.add_bank()
+        self.table(1, "insist(lambda: post(None)); " + CORRECT, only=["*:*:hangs"],
+                   options=["--keep-going"])
+        first = self.cells["app:bank-POST-/pay/ID:hangs"]
+        self.assertEqual((first["result"], first["harm"]), ("failed", "stall"))
+        self.assertEqual(self.cells["app:bank-connection:hangs"]["dependsOn"], first["name"])
+        self.assertEqual(self.cells["app:produce-bills:hangs"]["result"], "survived")
+
+    def test_a_finding_has_the_reaction_to_one_input_and_the_line_of_the_exception(self):
+        report = "print('db.BusyError: no\\n(See the guide to this error.)') or time.sleep(4)"
+        self.table(1, f"any(send('bills') or {report} for _ in range(4))", only=[SEND_FAILS])
+        cell = self.cells[SEND_FAILS]
+        self.assertEqual((cell["reaction"], cell["errorLine"]), ("gave-up", "db.BusyError: no"))
 
 
 class Doubt(Case):
@@ -137,12 +213,28 @@ class Doubt(Case):
         self.assertEqual([case.get("name") for case in failures], [cell])
         self.table(0, handler, only=only, options=["--accept", cell])
 
+    def test_a_row_without_a_rate_or_a_flow_is_inconclusive_until_it_is_accepted(self):
+        handler = CORRECT + "; offsets['orders'] % 2 or send('parked')"
+        only = [SEND_FAILS, PARKED_FAILS]
+        self.assertEqual(self.table(2, handler, only=only),
+                         {SEND_FAILS: "survived", PARKED_FAILS: "unchecked"})
+        self.table(0, handler, only=only, options=["--accept", "app:produce-parked"])
+        self.table(0, handler, only=only, options=["--accept", "unchecked:app"])
+
+    def test_a_row_without_a_rate_is_checked_if_a_flow_depends_on_it(self):
+        self.table(0, f"for _ in range(1 + offsets['orders'] % 2): {CORRECT}", only=[SEND_FAILS])
+        self.assertEqual(self.cells[SEND_FAILS]["check"], "flow")
+
+    def test_each_group_needs_an_output(self):
+        cell = "app:commit-audit:response-lost"
+        self.assertEqual(self.table(2, CORRECT + "; commit('audit')", only=[cell]),
+                         {cell: "unchecked"})
+
     def test_an_unchecked_program_is_inconclusive_until_it_is_accepted(self):
-        self.application["flows"] = []
-        self.assertEqual(self.table(2, "send('bills')", only=[SEND_FAILS]),
-                         {SEND_FAILS: "unchecked"})
+        self.scenario["tags"] = ["unchecked:app"]
+        self.assertEqual(self.table(2, CORRECT, only=[SEND_FAILS]), {SEND_FAILS: "unchecked"})
         self.assertEqual([gap["name"] for gap in self.paths["gaps"]], ["unchecked:app"])
-        self.table(0, "send('bills')", only=[SEND_FAILS], options=["--accept", "unchecked:app"])
+        self.table(0, CORRECT, only=[SEND_FAILS], options=["--accept", "unchecked:app"])
 
     def test_omitted_steps_and_expectations_are_named(self):
         self.scenario["timeline"] = [{"every": "10s", "do": "elect-leaders"}]
@@ -183,7 +275,7 @@ class DeadLetters(Case):
         self.table(1, "send('bills') or send('parked', order + b's')", only=[SEND_FAILS])
 
     def test_their_own_send_is_tested(self):
-        only = [SEND_FAILS, "app:produce-parked:fails"]
+        only = [SEND_FAILS, PARKED_FAILS]
         self.table(0, PARKS, only=only)
         self.assertEqual(list(self.table(1, "send('bills') or send('parked')", only=only).values()),
                          ["survived", "failed"])

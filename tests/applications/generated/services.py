@@ -1,0 +1,185 @@
+"""Generates services whose error handling has a known outcome, and runs `--error-paths` on them.
+
+None that drops work may pass, and no correct one may fail. GENERATED_SERVICES=FIRST..LAST selects
+the seeds. `python3 services.py SEED` prints a service.
+"""
+import os
+import random
+import sys
+import tempfile
+from collections import Counter
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+MODULES = [HERE, HERE.parents[1] / "programs/fixtures", HERE.parents[1] / "serve"]
+PARTNER = r"""
+import socket
+listener = socket.create_server(('127.0.0.1', 21400))
+while True:
+    with listener.accept()[0] as peer:
+        if peer.recv(999):
+            peer.sendall(b'HTTP/1.1 200 OK\r\n\r\n')
+"""
+SERVERS = {"sql(": ("db", {"type": "postgresql", "schema": str(HERE / "schema.sql")}),
+           "redis(": ("cache", {"type": "redis"}),
+           "post(": ("partner", {"command": [sys.executable, "-S", "-c", PARTNER], "port": 21400})}
+PARENT_ROW = ("""key = insist(lambda: sql(f"INSERT INTO orders (code) VALUES ('{order}') """
+              """ON CONFLICT (code) DO UPDATE SET code = EXCLUDED.code RETURNING id"))""")
+# STEP becomes another word in each use, so that one operation can occur several times.
+OPERATIONS = {
+    "row": """sql(f"INSERT INTO receipts VALUES ('STEP-{order}') ON CONFLICT DO NOTHING")""",
+    "child row": """sql(f"INSERT INTO history VALUES ({key}, 'STEP')")""",
+    "state": """sql(f"UPDATE orders SET state = 'STEP' WHERE id = {key}")""",
+    "column": """sql(f"UPDATE orders SET carrier = 'STEP' WHERE id = {key}")""",
+    "transaction": """sql(f"BEGIN; INSERT INTO history VALUES ({key}, 'STEP'); COMMIT")""",
+    "row counter": """sql("UPDATE totals SET total = total + 1")""",
+    "counter": """redis("INCR", "total")""",
+    "key": """redis("SET", f"STEP:{order}", "1")""",
+    "numbered key": """redis("SET", f"{order}:{len('STEP')}", "STEP")""",
+    "call": """post("/graphql", f"STEP {order}")""",
+    "call with a path": """post(f"/STEP/{letters(order)}")""",
+    "anonymous call": """post("/ping")""",
+    "record": """send("events", f"STEP {order}")""",
+    "anonymous record": """send("events", "STEP")"""}
+STEPS = ["pay", "ship", "notify"]
+# The flow's output. It is always retried, so no flow shows the bug in another operation.
+OUTPUTS = {"record": ('insist(lambda: send("bills", order))', {"topic": "bills", "id": "value"}),
+           "line": ("""print("billed", order)""", {"line": "billed {id}"}),
+           "none": ("", None)}
+SAFE = {"retry": "insist(lambda: OPERATION)",
+        "raise": "OPERATION",  # A consumer exits without a commit, and an API refuses the call.
+        "dead letter": """if not attempt(lambda: OPERATION, 2):
+        return insist(lambda: send("parked", order))"""}
+UNSAFE = {"ignore": "attempt(lambda: OPERATION, 1)",
+          "three attempts": "attempt(lambda: OPERATION, 3)",
+          "ignore a timeout": """try:
+        OPERATION
+    except TimeoutError:
+        pass""",
+          "early marker": """if insist(lambda: redis("SETNX", f"seen:{order}", "1")) == b":1":
+        insist(lambda: OPERATION)""",
+          "early commit": SAFE["retry"]}
+
+
+@dataclass
+class Service:
+    is_api: bool
+    output: str
+    brokers: int
+    bug: str = ""
+    lines: list = field(default_factory=list)
+    accepted: list = field(default_factory=list)
+    has_batches: bool = False
+
+    def source(self):
+        loop = "serve(handle)" if self.is_api else f"consume(handle, {self.bug == 'early commit'})"
+        loop = "consume_batches(handle)" if self.has_batches else loop
+        body = "".join(f"    {line}\n" for line in self.lines)
+        return f"from toolkit import *\n\n\ndef handle(order):\n{body}\n\n{loop}\n"
+
+    def scenario(self):
+        sender: dict = (
+            {"type": "http", "target": "app", "body": "{uuid}"} if self.is_api
+            else {"type": "producer", "topic": "orders", "template": {"value": "{uuid}"}})
+        origin = {"http": "shop"} if self.is_api else {"topic": "orders"}
+        output = OUTPUTS[self.output][1]
+        return {
+            "version": 1, "name": "generated", "run": {"duration": "30s"},
+            "cluster": {"brokers": {"count": self.brokers}, "controllers": {"count": 1},
+                        "config": {"offsets.topic.num.partitions": 1,
+                                   "offsets.topic.replication.factor": self.brokers}},
+            "topics": {name: {"partitions": 1, "replicationFactor": self.brokers}
+                       for name in ["orders", "bills", "events", "parked"]},
+            "services": dict(server for call, server in SERVERS.items() if call in self.source()),
+            "workloads": {"shop": {**sender, "rate": "2/s"},
+                          "app": {"type": "program", "onFailure": "restart",
+                                  **({"port": 21401} if self.is_api else {})}},
+            "application": {
+                "flows": [{"input": {**origin, "id": "value"}, "output": output}] if output else [],
+                "drain": "70s", "findDeadLetters": True, "errorPaths": {"limit": "30s"}}}
+
+
+def generate(seed):
+    """Odd seeds have a bug."""
+    draw = random.Random(seed)
+    is_api = draw.random() < 0.25
+    service = Service(is_api, "record" if is_api else draw.choice(list(OUTPUTS)),
+                      draw.choice([1, 1, 1, 1, 3]))
+    operations = [draw.choice(list(OPERATIONS))]
+    for _ in range(draw.choice([0, 1, 1, 2])):
+        operations.append(draw.choice([operations[-1], draw.choice(list(OPERATIONS))]))
+    # Only a flow can recognize a dead letter.
+    safe = [name for name in SAFE if name != "dead letter" or service.output != "none"]
+    handlers = [SAFE[draw.choice(safe)] for _ in operations]
+    if seed % 2:
+        place = draw.randrange(len(operations))
+        impossible = {"ignore a timeout"} if "send(" in OPERATIONS[operations[place]] else set()
+        impossible |= {"early commit"} if is_api else set()
+        service.bug = draw.choice([name for name in UNSAFE if name not in impossible])
+        handlers[place] = UNSAFE[service.bug]
+    service.lines = [handler.replace("OPERATION", OPERATIONS[name].replace("STEP", step))
+                     for handler, name, step in zip(handlers, operations, STEPS)]
+    if draw.random() < 0.2:
+        service.lines.insert(draw.randint(0, len(service.lines)),
+                             """attempt(lambda: redis("SETEX", f"page:{order}", "60", "1"), 1)""")
+        service.accepted.append("app:cache-setex")
+    if service.output != "none":
+        service.lines.insert(draw.randint(0, len(service.lines)), OUTPUTS[service.output][0])
+    if any("{key}" in line for line in service.lines):
+        service.lines.insert(0, PARENT_ROW)
+    return service
+
+
+def batch_service(seed):
+    """One statement serves all orders of a poll, in a transaction from seed 3 on."""
+    statement = "INSERT INTO history SELECT NULL, unnest(ARRAY{order})"
+    operation = f'sql(f"{statement}")'
+    if seed > 2:
+        operation = f'(sql("BEGIN"), {operation}, sql("COMMIT"))'
+    bug = "ignore" if seed % 2 else ""
+    line = (UNSAFE[bug] if bug else SAFE["retry"]).replace("OPERATION", operation)
+    return Service(False, "none", 1, bug, [line], has_batches=True)
+
+
+@dataclass
+class Sample:
+    seeds: str
+    generator: Callable
+    needs = ["postgresql", "redis"]
+
+    def test(self, launcher, _arguments):
+        first, last = map(int, self.seeds.split(".."))
+        codes: dict = {"correct": Counter(), "faulty": Counter()}
+        wrong = []
+        with tempfile.TemporaryDirectory() as bytecode:
+            for seed in range(first, last + 1):
+                service = self.generator(seed)
+                source = launcher.folder / f"service-{seed}.py"
+                source.write_text(service.source())
+                code, document = launcher.call(
+                    source.stem, "test", service.scenario(),
+                    ["--error-paths", "--out", launcher.folder / source.stem,
+                     *(f"--accept={row}" for row in service.accepted),
+                     "--env", "PYTHONPATH=" + os.pathsep.join(map(str, MODULES)),
+                     "--env", f"PYTHONPYCACHEPREFIX={bytecode}"], [sys.executable, "-S", source])
+                codes["faulty" if service.bug else "correct"][code] += 1
+                cells = document["variants"][0]["errorPaths"]["cells"]
+                print(f"      {seed}: {service.bug or 'correct'}; exit code {code}; {len(cells)} "
+                      f"cells; {sum(run['cpuSeconds'] for run in document['results']):.1f} s CPU",
+                      flush=True)
+                if code != (1 if service.bug else 0):
+                    wrong.append(seed)
+        summary = "; ".join(f"{kind}: {counts[0]} passed, {counts[1]} failed, {counts[2]} "
+                            "inconclusive" for kind, counts in codes.items())
+        assert not wrong, f"{summary}; the seeds {wrong} have another verdict than expected"
+        return summary
+
+
+CASES = {"generated-services": Sample(os.environ.get("GENERATED_SERVICES", "1..200"), generate),
+         "generated-sample": Sample("3..6", generate),
+         "generated-batches": Sample("1..4", batch_service)}
+
+if __name__ == "__main__":
+    print(generate(int(sys.argv[1])).source())

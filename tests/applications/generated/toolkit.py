@@ -1,0 +1,153 @@
+"""The clients and main loops of the generated services. They need only `python3 -S`."""
+import socket
+import struct
+import sys
+import time
+
+from small_client import KafkaError, SmallClient
+
+ERRORS = (OSError, KafkaError)
+streams: dict = {}
+
+
+class PatientClient(SmallClient):
+    """Rare fetches make a long run cheap."""
+
+    def call(self, address, api, version, /, **fields):
+        if api == "Fetch":
+            fields["max_wait_ms"] = 9000
+        return super().call(address, api, version, **fields)
+
+
+kafka = PatientClient()
+
+
+def read(stream, size):
+    if len(data := stream.read(size)) < size:
+        raise ConnectionError("closed")
+    return data
+
+
+def exchange(server, port, request, reply, greeting=b""):
+    """A connection is used again only after a success."""
+    stream = streams.pop(server, None)
+    if stream is None:
+        stream = socket.create_connection((server, port), 5).makefile("rwb")
+        if greeting:
+            stream.write(greeting)
+            stream.flush()
+            reply(stream)
+    try:
+        stream.write(request)
+        stream.flush()
+        result = reply(stream)
+    except OSError:
+        stream.close()
+        raise
+    streams[server] = stream
+    return result
+
+
+def sql(statement):
+    """Returns the first value of the result."""
+    def reply(stream):
+        value = None
+        while True:
+            kind, size = struct.unpack(">ci", read(stream, 5))
+            body = read(stream, size - 4)
+            if kind == b"E":
+                raise OSError(body)
+            if kind == b"D":
+                value = body[6:].decode()
+            if kind == b"Z":
+                return value
+
+    login = b"\0\3\0\0user\0app\0database\0app\0\0"
+    return exchange("db", 5432, b"Q" + struct.pack(">i", len(statement) + 5) + statement.encode()
+                    + b"\0", reply, struct.pack(">i", len(login) + 4) + login)
+
+
+def redis(*words):
+    """For commands whose reply has one line."""
+    request = f"*{len(words)}\r\n" + "".join(f"${len(word)}\r\n{word}\r\n" for word in words)
+    line = exchange("cache", 6379, request.encode(),
+                    lambda stream: read(stream, 1) + stream.readline()).strip()
+    if line.startswith(b"-"):
+        raise OSError(line)
+    return line
+
+
+def post(path, body=""):
+    with socket.create_connection(("partner", 21400), 5) as partner:
+        head = f"POST {path} HTTP/1.1\r\nContent-Length: {len(body)}\r\n\r\n"
+        partner.sendall((head + body).encode())
+        if not partner.recv(999).startswith(b"HTTP/1.1 200"):
+            raise OSError("the partner has failed")
+
+
+def send(topic, value):
+    kafka.produce(topic, 0, [(None, value.encode())])
+
+
+def letters(order):
+    """An ID without a digit."""
+    return order.translate(str.maketrans("0123456789", "GHIJKLMNOP"))
+
+
+def attempt(action, times):
+    for _ in range(times):
+        try:
+            action()
+            return True
+        except ERRORS as error:
+            print("error:", error)
+            time.sleep(3)
+    return False
+
+
+def insist(action):
+    while True:
+        try:
+            return action()
+        except ERRORS:
+            time.sleep(3)
+
+
+def consume(handle, commits_first=False):
+    offset = kafka.committed("billing", "orders", 0)
+    while True:
+        for _, order, _ in kafka.fetch("orders", 0, offset)[0]:
+            offset += 1
+            if not commits_first:
+                handle(order.decode())
+            insist(lambda position=offset: kafka.commit("billing", "orders", 0, position))
+            if commits_first:
+                handle(order.decode())
+
+
+def consume_batches(handle):
+    offset = kafka.committed("billing", "orders", 0)
+    while True:
+        orders = [order.decode() for _, order, _ in kafka.fetch("orders", 0, offset)[0]]
+        if orders:
+            handle(orders)
+            offset += len(orders)
+            insist(lambda position=offset: kafka.commit("billing", "orders", 0, position))
+            time.sleep(0.2)
+
+
+def serve(handle, port=21401):
+    """An exception becomes HTTP 503."""
+    listener = socket.create_server(("127.0.0.1", port))
+    while True:
+        with listener.accept()[0] as caller:
+            try:
+                status = 200
+                if request := caller.recv(9999):
+                    handle(request.partition(b"\r\n\r\n")[2].decode())
+            except ERRORS:
+                status = 503
+            try:
+                caller.sendall(b"HTTP/1.1 %d X\r\nContent-Length: 0\r\n\r\n" % status)
+            except OSError as error:
+                print("the caller has left:", error, file=sys.stderr)
