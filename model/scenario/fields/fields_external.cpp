@@ -114,6 +114,15 @@ constexpr std::array reported_broker_fields{
         .quiet(),
 };
 
+bool check_reported_broker(Decoder& decoder, Fields& fields, ReportedBrokerSpec&)
+{
+    ClusterSpec const& cluster = decoder.scenario().cluster;
+    if (std::ssize(cluster.reported) > cluster.brokers.count)
+        decoder.warning(fields.node(), "\"reported\" has more entries than there are brokers",
+                        "remove this one");
+    return true;
+}
+
 bool read_cluster_id(Decoder& decoder, Node const& node, FieldRow const&, void* into)
 {
     constexpr std::size_t longest_id = 255;
@@ -193,7 +202,8 @@ Shape const external_shape =
     shape<ExternalWorkload, check_external_workload>("an external workload", listener_fields);
 
 Shape const reported_broker_shape =
-    shape<ReportedBrokerSpec>("a broker's report", reported_broker_fields).notes();
+    shape<ReportedBrokerSpec, check_reported_broker>("a broker's report", reported_broker_fields)
+        .notes();
 FieldType const cluster_id_type{read_cluster_id, name_node, R"({"type": "string"})"};
 
 std::span<DetailsRow const> details_of_requests() { return drop_rows; }

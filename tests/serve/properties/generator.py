@@ -162,7 +162,8 @@ class Node:
         path.write_text("".join(one.certificate.read_text() for one in trusted))
         own = {"type": "PEM", "location": str(path)}
         if form == "text":
-            own = {"type": "PEM", "certificates": path.read_text().replace("\n", " ")}
+            text = path.read_text().replace("\n", self.random.choice([" ", "\\n"]))
+            own = {"type": "PEM", "certificates": text}
         elif form != "PEM":
             self.java("trust", path, form, f"{path}.store", STORE_PASSWORD)
             own = {"type": form, "location": f"{path}.store", "password": STORE_PASSWORD}

@@ -89,6 +89,20 @@ std::optional<std::string> inherited_value(ServerConfigs const& configs, std::st
     return std::nullopt;
 }
 
+// Kafka parses a double and prints it again, so ".50" becomes "0.5". A value that Java would print
+// with an exponent stays as written.
+void print_as_java_double(ConfigKey const* key, std::optional<std::string>& value)
+{
+    if (key == nullptr || key->type != ConfigType::decimal || !value ||
+        value->find_first_not_of("0123456789.") != std::string::npos)
+        return;
+    std::string text = value->find('.') == std::string::npos ? *value + "." : *value;
+    text.erase(0, text.find_first_not_of('0'));
+    text.erase(text.find_last_not_of('0') + 1);
+    if (text.find('.') <= 7 && !text.starts_with(".000"))
+        value = (text.starts_with('.') ? "0" : "") + text + (text.ends_with('.') ? "0" : "");
+}
+
 DescribedConfig redacted_config(ConfigKey const* key, DescribedConfig config)
 {
     config.key = key;
@@ -125,6 +139,7 @@ std::vector<DescribedConfig> describe_overrides(ServerConfigs const& server, Sco
                                                              config.name, found->second});
             config.value = found->second;
         }
+        print_as_java_double(&key, config.value);
         configs.push_back(redacted_config(&key, std::move(config)));
     }
     return configs;
@@ -208,6 +223,7 @@ std::vector<DescribedConfig> describe_broker_configs(ServerConfigs const& server
             config.value = config.synonyms.front().value;
         else if (is_defined_elsewhere(name, server.version))
             continue;
+        print_as_java_double(key, config.value);
         // Kafka does not know the types of the authorizer's keys, so it hides their values.
         bool const is_untyped = name == "super.users" || name == "allow.everyone.if.no.acl.found";
         configs.push_back(redacted_config(is_untyped ? nullptr : key, std::move(config)));

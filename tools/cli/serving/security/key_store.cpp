@@ -152,7 +152,8 @@ std::optional<KeyStoreContents> read_pkcs12(std::string_view bytes, std::string 
     return contents;
 }
 
-// As in Kafka, the lines of a block may be joined by any white space, or by none.
+// As in Kafka, the lines of a block may be joined by spaces. Of several certificates on one line,
+// Kafka reads only the last, because the pattern of DefaultSslEngineFactory.PemParser is greedy.
 std::optional<KeyStoreContents> read_pem(std::string_view text, std::string const& key_password)
 {
     constexpr std::string_view begin = "-----BEGIN ";
@@ -166,6 +167,8 @@ std::optional<KeyStoreContents> read_pem(std::string_view text, std::string cons
         std::erase_if(encoded, [](char c) { return c <= ' '; });
         std::string const der = kafka::base64_decoded(encoded).value_or("");
         if (label == "CERTIFICATE") {
+            if (text.find("-----BEGIN CERTIFICATE") < text.find_first_of("\r\n"))
+                continue;
             if (!contents.identity.chain.emplace_back(from_der(d2i_X509, der)))
                 return std::nullopt;
             contents.trusted.push_back(copied_certificate(contents.identity.chain.back()));
