@@ -75,6 +75,18 @@ class TemplateTest(ProgramTest):
         keys = [record["key"] for record in self.fetch(scenario_with({"shop": shop}))]
         self.assertCountEqual(keys, map(str, range(1, 121)))
 
+    def test_a_mask_fixes_the_form_of_an_id_until_it_is_exhausted(self):
+        shop = producer({"key": "k{id:A-a.0}", "value": ["{id:000}", "{id:aa}"]})
+        records = self.fetch(scenario_with({"shop": shop}))
+        values = dict(sorted(json.loads(record["value"]) for record in records))
+        self.assertEqual([*values], [f"{number:03}" for number in range(1, 121)])
+        self.assertEqual([values[one] for one in ("001", "035", "036")], ["ab", "ff", "1aa"])
+        self.assertEqual(len({record["key"] for record in records}), 120)
+        for record in records:
+            self.assertRegex(record["key"], r"^k[A-F]-[a-f]\.\d$")
+        file = self.write_scenario(scenario_with({"shop": producer({"value": "{id:8}"})}))
+        self.assertIn("mask", self.odradek("validate", file, code=65).stderr)
+
     def test_ids_are_unique_over_workloads_clients_and_restarts(self):
         workloads = {"shop": producer(ORDER, count=2, rate="20/s"), "web": producer(ORDER)}
         kill = {"at": "4s", "do": "kill-client", "target": "client:shop"}

@@ -72,6 +72,19 @@ std::string bytes_of_hex_digits(std::string_view digits)
     return digits.empty() ? bytes : "";
 }
 
+// Counts up from the mask: each 0 is a decimal digit, and each a or A one of the first six letters,
+// which hexadecimal and all other usual alphabets share. An ID that does not fit makes it longer.
+std::string id_in_mask(std::uint64_t id, std::string mask)
+{
+    for (auto place = mask.rbegin(); place != mask.rend(); ++place)
+        if (*place == '0' || *place == 'a' || *place == 'A') {
+            std::uint64_t const base = *place == '0' ? 10 : 6;
+            *place = static_cast<char>(*place + static_cast<int>(id % base));
+            id /= base;
+        }
+    return id == 0 ? mask : std::to_string(id) + mask;
+}
+
 // Where the brace is that closes the place.
 std::size_t end_of_place(std::string_view text, std::size_t at)
 {
@@ -152,6 +165,11 @@ std::string TextTemplate::read_place(std::string_view inside, Place& place)
                    ? "{captured} requires a name, as in {captured:token} or {captured:cart:number}"
                    : "";
     }
+    case Fill::id:
+        place.picks.emplace_back(how);
+        return how.find_first_not_of("0aA-_.") != std::string_view::npos
+                   ? "{id} takes only a mask of 0, a, A and - _ or ., such as {id:AA-0000}"
+                   : "";
     default:
         return how.empty() ? std::string{} : fmt::format("{{{}}} takes no argument", name);
     }
@@ -197,7 +215,8 @@ bool TextTemplate::numeric() const
     return places_.size() == 1 && places_.front().before.empty() && rest_.empty() &&
            ((places_.front().fill == Fill::number && places_.front().least == 1) ||
             (places_.front().fill == Fill::captured && places_.front().least == 1) ||
-            places_.front().fill == Fill::integer || places_.front().fill == Fill::id);
+            places_.front().fill == Fill::integer ||
+            (places_.front().fill == Fill::id && places_.front().picks.front().empty()));
 }
 
 std::size_t TextTemplate::count(Fill fill) const
@@ -277,7 +296,8 @@ std::size_t TextTemplate::size(Facts const& facts) const
             size += pick(facts, i).size();
             break;
         case Fill::id:
-            size += digits_of(facts.id);
+            size += place.picks.front().empty() ? digits_of(facts.id)
+                                                : id_in_mask(facts.id, place.picks.front()).size();
             break;
         case Fill::uuid:
             size += uuid_text_size;
@@ -315,7 +335,8 @@ void TextTemplate::write(Facts const& facts, std::string& into) const
             into += pick(facts, i);
             break;
         case Fill::id:
-            into += std::to_string(facts.id);
+            into += place.picks.front().empty() ? std::to_string(facts.id)
+                                                : id_in_mask(facts.id, place.picks.front());
             break;
         case Fill::uuid:
             into += uuid_of_id(facts.id);
