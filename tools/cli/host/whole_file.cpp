@@ -73,11 +73,17 @@ void check_writable(std::string const& path)
 void write_file(std::string const& path, std::string const& text)
 {
     std::unique_ptr<std::FILE, Close> file(std::fopen(path.c_str(), "wb"));
-    bool const written =
-        file && std::fwrite(text.data(), 1, text.size(), file.get()) == text.size();
-    // What is buffered may only now find the disk full.
-    if (!written || std::fclose(file.release()) != 0)
+    if (!file)
         throw io_error(path, "cannot be written", reason());
+    bool const written = std::fwrite(text.data(), 1, text.size(), file.get()) == text.size();
+    // What is buffered may only now find the disk full.
+    if (written && std::fclose(file.release()) == 0)
+        return;
+    std::error_code const failure = reason();
+    // A cut file could be mistaken for a result.
+    if (struct stat status {}; lstat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode))
+        std::remove(path.c_str());
+    throw io_error(path, "cannot be written", failure);
 }
 
 }  // namespace odradek::cli
