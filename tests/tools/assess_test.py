@@ -2,6 +2,8 @@
 
 import json
 import pathlib
+import resource
+import signal
 import sys
 import tempfile
 import unittest
@@ -340,6 +342,16 @@ class Files(Case):
         junit = ElementTree.parse(self.folder / "junit").getroot()
         self.assertIn("<img", "".join(junit.itertext()))
         self.assertNotIn("<img src=x>", (self.folder / "html").read_text())
+
+    def test_a_full_disk_leaves_the_result_and_no_cut_file(self):
+        def limit_files():
+            signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
+            resource.setrlimit(resource.RLIMIT_FSIZE, (500, 500))
+
+        done = odradek("assess", "checkout", "--only=broker-crash", "--seeds=2", "--out=out",
+                       cwd=self.folder, preexec_fn=limit_files, code=74)
+        self.assertIn("1 row survived", done.stdout)
+        self.assertEqual([*(self.folder / "out").iterdir()], [])
 
     def test_bad_arguments_are_refused_before_anything_is_written(self):
         text = json.dumps(cluster())

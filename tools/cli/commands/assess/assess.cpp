@@ -1,6 +1,7 @@
 // `odradek assess`: runs a fixed list of failures on a cluster, and shows which ones it survives.
 #include <algorithm>
 #include <cstdio>
+#include <exception>
 #include <filesystem>
 #include <optional>
 #include <utility>
@@ -296,8 +297,15 @@ ExitCode assess_command(AssessArguments const& arguments)
                   .patch = std::move(patch),
                   .is_imported = input.is_imported,
                   .run_options = arguments.lenient_config ? " --lenient-config" : ""};
-    save_runs(output, arguments.out);
+    std::exception_ptr failure;  // A full disk must not discard the result.
+    try {
+        save_runs(output, arguments.out);
+    } catch (UserError const&) {
+        failure = std::current_exception();
+    }
     print_assessment(output, arguments, std::move(reports), color);
+    if (failure)
+        std::rethrow_exception(failure);
     return interrupted_flag() ? ExitCode::interrupted : result.exit_code();
 }
 
