@@ -97,10 +97,15 @@ void ItemStream::on_call(HttpCall const& call)
     else if (auto const value = call.captured.find(endpoint_.id.substr(captured_location.size()));
              value != call.captured.end())
         id = unless_masked(value->second);
+    // In a response that is plain text, a word without a digit may belong to an error message.
+    std::string outcome = call.outcome;
+    if (endpoint_.id.starts_with("response:value") && id.find_first_of("0123456789") == id.npos)
+        outcome +=
+            fmt::format(" with the text `{}`", printable_line(call.response, line_sample_bytes));
     add({.id = id,
          .written = call.at,
          .client = *call.server,
-         .sample = id.empty() ? record_sample(source) : call.outcome,
+         .sample = id.empty() ? record_sample(source) : outcome,
          .state = call.has_succeeded() ? FlowItem::State::committed : FlowItem::State::lost,
          .readable_at = call.at.time});
 }
