@@ -234,6 +234,29 @@ class SerialIds:
         return "one of three counters"
 
 
+@dataclass
+class FailingWrite:
+    """The consumer ignores the errors of its second write, which fails for every order."""
+    kind: str
+    operation: str
+    source = HERE / "relays/failing_write.py"
+
+    @property
+    def needs(self):
+        return [self.kind]
+
+    def test(self, launcher, arguments):
+        (launcher.folder / "compose.yaml").write_text(json.dumps({"services": {"db": {
+            "image": self.kind, "environment": {"MARIADB_DATABASE": "app"}}}}))
+        printed = odradek(launcher, launcher.folder, 2, "test", "compose.yaml", "--allow-programs",
+                          "--record", "orders={}", "--", *command_of(self.source), self.kind)
+        failing = re.findall(r"`db (.*?)` of app failed (\d+)", " ".join(printed.split()))
+        assert failing == [(self.operation, "30")], printed
+        scenario = json.loads((launcher.folder / "starter.json").read_text())
+        assert scenario["tags"] == ["unchecked:app"], scenario["tags"]
+        return self.operation
+
+
 TABLE = "CREATE TABLE orders (id text PRIMARY KEY)"
 ALEMBIC = {
     "alembic.ini": "[alembic]\nscript_location = changes",
@@ -271,6 +294,10 @@ CASES = {
         "mongodb", {"api": MONGODB_INSERTS, "sink": MONGODB_UPDATES}),
     "sequence-starter": SerialIds("postgresql"),
     "auto-increment-starter": SerialIds("mariadb"),
+    "failing-postgresql-starter": FailingWrite("postgresql", "INSERT history"),
+    "failing-mariadb-starter": FailingWrite("mariadb", "INSERT history"),
+    "failing-redis-starter": FailingWrite("redis", "incrby"),
+    "failing-mongodb-starter": FailingWrite("mongodb", "insert history"),
     "alembic-starter": Discovery("postgresql", "SELECT id FROM orders", ALEMBIC, "alembic==1.14.0"),
     "django-starter": Discovery("postgresql", "SELECT id FROM orders", DJANGO, "django==4.2.16"),
     "postgresql-starter": Discovery(

@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "model/base/config/values.h"
+#include "tools/cli/commands/test/starter/unique_values.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/importer/input/input_error.h"
 #include "tools/cli/importer/input/pattern.h"
@@ -19,39 +20,57 @@ namespace {
 constexpr std::size_t max_other_fields = 4;
 
 // Templates of a query string or form: unchanged, then with {uuid} for each textual value in turn.
-std::vector<DraftJson> marked_parameters(std::string const& text)
+std::vector<ExampleVariant> marked_parameters(std::string const& text)
 {
     static importer::Pattern const parameter(R"(=([^&{]*[A-Za-z][^&{]*)(?:&|$))");
     static importer::Pattern const part(R"("\r\n\r\n([^\r{]*[A-Za-z][^\r{]*)\r\n--)");
     importer::Pattern const& value = text.starts_with("--") ? part : parameter;
-    std::vector<DraftJson> texts(1, text);
+    std::vector<ExampleVariant> texts(1, {text});
     for (std::string_view rest = text; auto const found = value.consume(rest);)
         if (texts.size() <= max_other_fields)
-            texts.emplace_back(std::string{text}.replace(
+            texts.push_back({std::string{text}.replace(
                 static_cast<std::size_t>((*found)[1].data() - text.data()), (*found)[1].size(),
-                "{uuid}"));
+                "{uuid}")});
     return texts;
 }
 
-// Makes the values at `pointers` unique, and keeps the form of each. The prefix 7300 distinguishes
-// a number from the programs' own counters.
-DraftJson body_with_marks(DraftJson body, std::vector<std::string> const& pointers)
+// A parsed document holds a number's text as a string with this prefix, which is in JSON's syntax.
+constexpr std::string_view number_text_prefix = R"("\u0001number:)";
+
+// Quotes the numbers that parsing would change, such as 10.10 or one with twenty digits.
+std::string with_quoted_decimals(std::string_view json)
 {
-    static importer::Pattern const uuid("[[:xdigit:]]{8}(?:-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}");
-    static importer::Pattern const digits(R"(\d+)");
-    std::string const number = R"("\u0001")";
+    static importer::Pattern const token(R"re((?s)"(?:[^"\\]|\\.)*"|(-?\d[\d.eE+-]*)|.)re");
+    std::string text;
+    while (auto const found = token.consume(json))
+        if (std::string const number{(*found)[1]};
+            number.empty() || parse_shallow_json(number).dump() == number)
+            text += (*found)[0];
+        else
+            text.append(number_text_prefix).append(number) += '"';
+    return text;
+}
+
+enum class IdForm : std::uint8_t { in_place, with_counter };
+
+// Makes the values at `pointers` unique.
+DraftJson body_with_marks(std::string const& example, std::vector<std::string> const& pointers,
+                          IdForm form)
+{
+    DraftJson body = parse_shallow_json(with_quoted_decimals(example));
     for (std::string const& pointer : pointers) {
         DraftJson& value = body[DraftJson::json_pointer(pointer)];
-        std::string text = value.is_string() ? value.get<std::string>() : "";
+        std::string text = value.is_string() ? value.get<std::string>() : value.dump();
         std::ranges::replace(text, ' ', '-');  // An ID in a printed line is one word.
-        value = !value.is_string()     ? "\1"
-                : uuid.matches(text)   ? "{uuid}"
-                : digits.matches(text) ? "7300{id}"
-                                       : text.insert(std::min(text.find('@'), text.size()), "{id}");
+        auto const kept = form == IdForm::in_place ? marked_in_place(text) : std::nullopt;
+        value = value.is_string() ? kept.value_or(marked_with_counter(text))
+                                  : "\1number:" + kept.value_or(marked_with_counter("0"));
     }
     std::string text = body.dump();
-    for (std::size_t at = text.find(number); at != std::string::npos; at = text.find(number))
-        text.replace(at, number.size(), "7300{id}");
+    for (std::size_t at = 0; (at = text.find(number_text_prefix, at)) != std::string::npos;) {
+        text.erase(at, number_text_prefix.size());
+        text.erase(text.find('"', at), 1);
+    }
     return body_template(text);
 }
 
@@ -81,8 +100,9 @@ constexpr std::string_view literal_brace = "{hex:7b}";
 // Escapes each brace that would begin an unknown placeholder.
 std::string with_literal_braces(std::string_view text)
 {
-    static importer::Pattern const brace(R"((?s)^(.*?)\{(?:((?:id|uuid|key|number|time|sender)\})"
-                                         R"(|(?:number|integer|pick|hex|captured):)|([a-z])))");
+    static importer::Pattern const brace(
+        R"((?s)^(.*?)\{(?:((?:id|uuid|key|number|time|sender)\})"
+        R"(|id:[0aA._-]{2,}\}|(?:number|integer|pick|hex|captured):)|([a-z])))");
     std::string result;
     while (auto const found = brace.consume(text))
         if ((*found)[3].empty())
@@ -126,42 +146,62 @@ bool is_token_body(std::string const& body)
 
 }  // namespace
 
+std::string singular_noun(std::string const& word)
+{
+    static importer::Pattern const with_es("(.*(?:ss|[^aeio]us|x|[^a]ch|sh))es");
+    static importer::Pattern const singular(".{0,2}|.*(?:ss|[^kn]us|[sx]is)|news|sms|alias");
+    if (auto const stem = with_es.match(word))
+        return std::string{(*stem)[1]};
+    if (word.ends_with("ies") && word != "movies" && word != "cookies")
+        return word.substr(0, word.size() - 3) + "y";
+    return word.ends_with('s') && !singular.matches(word) ? word.substr(0, word.size() - 1) : word;
+}
+
 std::string item_noun(std::string_view path_or_topic)
 {
-    static importer::Pattern const noun("([a-z]{2,}?)(?:(ies)|s)?");
-    static importer::Pattern const filler("api|create|add|new|send|publish|events?|topic|.*ed");
+    static importer::Pattern const next_word("[A-Z]?[a-z]+|[A-Z]+");
+    static importer::Pattern const letters("[A-Za-z]+");
+    static importer::Pattern const noun("(?:create|publish|submit|update)([a-z]{4,})|([a-z]{2,})");
+    static importer::Pattern const filler(
+        "api|create|add|new|send|publish|submit|update|events?|topic|.*ed");
     std::string found = "item";
-    for (std::string const& word : importer::split_at_any(
-             kafka::lower(path_or_topic.substr(0, path_or_topic.find('?'))), "/._-"))
-        if (auto const parts = noun.match(word); parts && !filler.matches(word))
-            found = fmt::format("{}{}", (*parts)[1], (*parts)[2].empty() ? "" : "y");
+    for (std::string const& part :
+         importer::split_at_any(path_or_topic.substr(0, path_or_topic.find('?')), "/._-"))
+        for (std::string_view rest = letters.matches(part) ? std::string_view{part} : "";
+             auto const next = next_word.consume(rest);) {
+            std::string const word = kafka::lower(next->front());
+            if (auto const parts = noun.match(word); parts && !filler.matches(word))
+                found = singular_noun(fmt::format("{}{}", (*parts)[1], (*parts)[2]));
+        }
     return found;
 }
 
-// A body with a quoted "{id}" stays text, because a JSON template would drop those quotes.
+// A body stays text if a JSON template would drop the quotes of "{id}", or change a number.
 DraftJson body_template(std::string const& body)
 {
     std::string const text = with_literal_braces(body);
     DraftJson json = parse_shallow_json(text);
-    if (!json.is_structured() || importer::contains_one_of(body, {"\"{id}\""}))
+    if (!json.is_structured() || importer::contains_one_of(body, {"\"{id}\""}) ||
+        with_quoted_decimals(text) != text)
         return text;
     return json;
 }
 
-std::vector<DraftJson> marked_bodies(std::string const& body, std::string const& noun)
+std::vector<ExampleVariant> marked_bodies(std::string const& body, std::string const& noun)
 {
     static importer::Pattern const free_text("content|text|message|msg|title|comment");
+    static importer::Pattern const category("status|state|type|action|category");
     importer::Pattern const id_field_name(fmt::format(
         "{0}|(?:{0}|event|message|request|correlation|transaction|idempotency|external)?"
         "(?:id|uuid|key|number|ref|reference)|email|username",
         noun));
     DraftJson const json = parse_shallow_json(body);
-    if (importer::contains_one_of(body, {"{id}", "{uuid}"}))
-        return {body_template(body)};
+    if (has_marks(body))
+        return {ExampleVariant{body_template(body)}};
+    if (!json.is_structured() && importer::contains_one_of(body, {"=", "{", "<"}))
+        return marked_parameters(with_literal_braces(body));
     if (!json.is_structured())
-        return importer::contains_one_of(body, {"=", "{", "<"})
-                   ? marked_parameters(with_literal_braces(body))
-                   : std::vector<DraftJson>{body, json.is_string() ? "\"{uuid}\"" : "{uuid}"};
+        return {ExampleVariant{body}, ExampleVariant{json.is_string() ? "\"{uuid}\"" : "{uuid}"}};
     ItemFields fields;
     add_json_fields("", body, fields);
     std::vector<std::string> ids;
@@ -170,32 +210,41 @@ std::vector<DraftJson> marked_bodies(std::string const& body, std::string const&
         std::string const name = plain_field_name(pointer);
         if (importer::contains_one_of(value, {"{"}) || name.starts_with("topic"))
             continue;
-        if (id_field_name.matches(name) && (pointer.rfind('/') == 0 || name == noun + "id"))
+        if (id_field_name.matches(name) && !category.matches(name) &&
+            (pointer.rfind('/') == 0 || name == noun + "id"))
             ids.push_back(pointer);
         else if (name.ends_with("id"))
             others.insert(others.begin(), pointer);
         else if (json[DraftJson::json_pointer(pointer)].is_string())
             others.push_back(pointer);
     }
-    if (auto const text = std::ranges::find_if(
-            others, [](auto const& entry) { return free_text.matches(plain_field_name(entry)); });
-        ids.empty() && text != others.end()) {
-        ids.push_back(*text);
+    std::vector<ExampleVariant> bodies;
+    auto const add = [&](std::string const& pointer) {
+        bool const is_id = plain_field_name(pointer).ends_with("id");
+        bodies.push_back(
+            {body_with_marks(body, {pointer}, is_id ? IdForm::in_place : IdForm::with_counter)});
+    };
+    if (!ids.empty()) {
+        // A program may check a part that only looks variable, such as the word in "order123".
+        for (IdForm const form : {IdForm::in_place, IdForm::with_counter})
+            if (DraftJson const text = body_with_marks(body, ids, form);
+                bodies.empty() || bodies.back().text != text)
+                bodies.push_back({text, ids});
+    } else if (auto const text = std::ranges::find_if(
+                   others, [](auto& entry) { return free_text.matches(plain_field_name(entry)); });
+               text != others.end()) {
+        add(*text);
         others.erase(text);
     }
-    std::vector<DraftJson> bodies;
-    if (!ids.empty())
-        bodies.push_back(body_with_marks(json, ids));
-    bodies.push_back(body_template(body));
-    for (std::size_t i = 0; i < std::min(others.size(), max_other_fields); ++i)
-        bodies.push_back(body_with_marks(json, {others[i]}));
+    bodies.push_back({body_template(body)});
+    others.resize(std::min(others.size(), max_other_fields));
+    std::ranges::for_each(others, add);
     return bodies;
 }
 
-std::vector<DraftJson> marked_paths(std::string const& path)
+std::vector<ExampleVariant> marked_paths(std::string const& path)
 {
-    return importer::contains_one_of(path, {"{id}", "{uuid}"}) ? std::vector<DraftJson>(1, path)
-                                                               : marked_parameters(path);
+    return has_marks(path) ? std::vector<ExampleVariant>(1, {path}) : marked_parameters(path);
 }
 
 // Captures a value of an earlier response. "token" also finds access_token or a login's whole body,
@@ -338,9 +387,12 @@ void ExampleCaller::add(importer::CurlRequest request, bool is_login, ScenarioDr
         draft.left_out["health checks on another port than the request"].push_back(program);
     target["port"] = port;
     for (auto& [name, value] : request.headers)
-        value = unique.occurs_in(name) && !importer::contains_one_of(value, {"{id}"})
-                    ? "{uuid}"
-                    : with_captures(value, probe, draft);
+        if (!unique.occurs_in(name) || has_marks(value))
+            value = with_captures(value, probe, draft);
+        else if (importer::contains_one_of(value, {"{", "$"}))
+            value = "{uuid}";
+        else
+            value = marked_in_place(value).value_or("{uuid}");
     if (request.needs_earlier_cookies && steps_.empty())
         throw usage_error("a request reads a cookie file, which is not supported",
                           "add the --login that sets the cookies, or write -b NAME=VALUE");

@@ -1,5 +1,5 @@
 // Turns the user's example request or record into a workload whose items differ from each other. A
-// template is "marked" if it has {id} or {uuid}, which get a new value for each item.
+// template is "marked" if it has {id} or {uuid} (see unique_values.h).
 #pragma once
 
 #include "tools/cli/commands/test/starter/probe.h"
@@ -10,12 +10,20 @@ namespace odradek::cli {
 // The noun for one item: "order" for /api/orders or order-events.
 std::string item_noun(std::string_view path_or_topic);
 
-// Templates of a body, in the order in which to try them: with its IDs or its text made unique,
+std::string singular_noun(std::string const& word);
+
+struct ExampleVariant {
+    DraftJson text;  // The template of the body or path.
+    // The JSON pointers of the example's IDs, if this variant makes them unique.
+    std::vector<std::string> ids{};
+};
+
+// Variants of a body, in the order in which to try them: with its IDs or its text made unique,
 // unchanged, and with one other field made unique. A program may reject any change, such as an
 // unknown product ID. A body that has {id} or {uuid} is the only result.
-std::vector<DraftJson> marked_bodies(std::string const& body, std::string const& noun);
+std::vector<ExampleVariant> marked_bodies(std::string const& body, std::string const& noun);
 // Likewise for a path, whose query may carry the item.
-std::vector<DraftJson> marked_paths(std::string const& path);
+std::vector<ExampleVariant> marked_paths(std::string const& path);
 DraftJson body_template(std::string const& body);  // The body as a template, without added marks.
 
 // Builds an HTTP workload from its requests, in their order.

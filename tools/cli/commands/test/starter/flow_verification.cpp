@@ -69,17 +69,16 @@ std::string probe_failure(Probe const& probe)
 
 void keep_flows_that_hold(StarterFindings& found, ScenarioDraft& draft, FlowVerifier const& verify)
 {
-    // Failed statements; a probe has 30 inputs.
-    constexpr std::size_t min_failed_statements = 20;
-    for (auto const& [name, program] : found.probe.programs)
-        if ((program.fetches || found.flows.empty()) &&
-            program.invalid_statements >= min_failed_statements) {
+    constexpr std::size_t min_failures = probe_input_count * 2 / 3;
+    for (FailingOperation const& operation : found.probe.failing_operations)
+        if (operation.is_invalid_sql && operation.failures >= min_failures &&
+            (found.probe.programs.at(operation.program).fetches || found.flows.empty())) {
             found.flows.clear();
             found.obstacle = fmt::format(
                 "The SQL of {0} fails even without faults. That is a bug, unless its tables "
                 "must be created first. Put their CREATE TABLE statements into schema.sql, or "
                 "run a tool with --program '{0}=MIGRATE && exec START'.",
-                name);
+                operation.program);
         }
     if (!found.flows.empty())
         drop_failing_flows(found, draft, verify);

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "tools/cli/commands/test/starter/example_input.h"
 #include "tools/cli/commands/test/starter/text_fields.h"
 #include "tools/cli/importer/input/pattern.h"
 
@@ -35,19 +36,20 @@ int match_score(FieldMatch const& match, FieldValues const& ids, FlowInput const
     static importer::Pattern const serial(R"(\d{1,7})");
     std::string const from = name_of_id_field(match.input);
     std::string const to = name_of_id_field(match.output);
-    std::string const store_name = plain_field_name(store.name);
     bool const is_generic = to == "id" || to == "key" || to == "value";
     bool const is_named =
         to == input.noun || to == input.noun + "id" || (to == from && !is_generic);
-    bool const is_own_store = store.service.empty()
-                                  ? store_name.find(input.noun) != std::string::npos
-                                  : store_name == input.noun || store_name == input.noun + "s";
+    // Each table has its own counter, but a record's "id" or key usually names its subject.
+    bool const names_subject =
+        store.service.empty()
+            ? is_generic || to == item_noun(store.name) + "id"
+            : is_generic && singular_noun(plain_field_name(store.name)) == input.noun;
     bool const is_counter = is_small_counter(ids);
     bool const counts_items = from == "id" || from == "key" || from == "value" ||
                               from.starts_with(input.noun) || from == to;
     if (is_counter && !counts_items)  // Such as the eventId beside an orderId.
         return 0;
-    if (is_counter && !is_named && !(is_generic && is_own_store))
+    if (is_counter && !is_named && !names_subject)
         return 0;
     bool const is_serial = match.input.starts_with("response:") && serial.matches(*ids.begin());
     bool const is_nested = !store.service.empty() && match.output.find('/') != std::string::npos;

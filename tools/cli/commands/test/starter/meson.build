@@ -2,7 +2,9 @@ sources += files(
   'changed_files.cpp',
   'discovery.cpp',
   'example_credentials.cpp',
+  'example_ids.cpp',
   'example_input.cpp',
+  'failing_operations.cpp',
   'fault_plan.cpp',
   'flow_proposal.cpp',
   'flow_verification.cpp',
@@ -20,4 +22,5 @@ sources += files(
   'starter_search.cpp',
   'store_writers.cpp',
   'text_fields.cpp',
+  'unique_values.cpp',
 )

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "tools/cli/commands/test/starter/example_input.h"
+#include "tools/cli/commands/test/starter/unique_values.h"
 #include "tools/cli/importer/input/pattern.h"
 
 namespace odradek::cli {
@@ -24,27 +25,18 @@ std::size_t flow_partition_count(ProbedStore const& store, std::vector<ProposedF
                : 0;
 }
 
-// Keeps the form of a number, UUID or address.
-std::string varied_key_text(std::string value)
-{
-    static importer::Pattern const uuid("[[:xdigit:]]{8}(?:-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}");
-    if (value.find_first_not_of("0123456789") == std::string::npos)
-        return "7300{id}";
-    return uuid.matches(value) ? "{uuid}"
-                               : value.insert(std::min(value.find('@'), value.size()), "{id}");
-}
-
 // Varies the members of JSON, parameters and path segments whose value is a key.
 std::string with_varied_values(std::string_view text, FieldValues const& keys, bool only_ids)
 {
     static importer::Pattern const field(
-        R"re((?s)^(.*?(\w*)(?:" : "|" : |=|/))((?:[\w@.\x80-\xff-]|\x20\b|\{id\}|\{uuid\})+))re");
+        R"re((?s)^(.*?(\w*)(?:" : "|" : |=|/))((?:[\w@.\x80-\xff-]|\x20\b|\{id[:\w.-]*\}|\{uuid\})+))re");
     std::string result;
     while (auto const found = field.consume(text)) {
         std::string const value{(*found)[3]};
         bool const is_key =
             keys.contains(value) && (!only_ids || plain_field_name((*found)[2]).ends_with("id"));
-        result.append((*found)[1]).append(is_key ? varied_key_text(value) : value);
+        result.append((*found)[1])
+            .append(is_key ? marked_in_place(value).value_or(marked_with_counter(value)) : value);
     }
     return result.append(text);
 }

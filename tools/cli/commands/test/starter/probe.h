@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "model/scenario/reader.h"
+#include "tools/cli/commands/test/starter/failing_operations.h"
 #include "tools/cli/commands/test/starter/store_writers.h"
 #include "tools/cli/importer/application/scenario_draft.h"
 #include "tools/cli/programs/program_choice.h"
@@ -56,8 +57,6 @@ struct ProbedProgram {
     std::string failure;                  // Its exit status as text; empty if it stayed up.
     std::set<std::string> servers;        // The services and programs that it connected to.
     std::vector<std::string> lines;
-    std::size_t invalid_statements{0};  // SQL statements with a wrong syntax, table or column.
-    std::string statement_error;        // The error of the last such statement.
     // The program consumes. Among replicas, only the first has this flag, and it has all their
     // lines.
     bool fetches{false};
@@ -79,6 +78,7 @@ struct Probe {
     // A probe whose fetches were dropped, if one was needed.
     std::shared_ptr<Probe const> unconsumed;
     StoreWriters writers;
+    std::vector<FailingOperation> failing_operations;
     std::map<std::string, std::int32_t> requested_partitions;  // In CreateTopics, by topic.
     std::vector<sim::Instant> produce_times;
     std::set<std::string> paused_producers;

@@ -77,18 +77,6 @@ void add_refused_login(std::string const& service, std::string_view bytes, Probe
         probe.unknown_databases.emplace(service, (*name)[1]);
 }
 
-// Counts the errors for a wrong syntax or a missing object (SQLSTATE class 42). "Already exists"
-// does not count, because a restarted program may repeat its migrations.
-void add_statement_error(std::string_view bytes, ProbedProgram& client)
-{
-    static importer::Pattern const error(R"((?:\x00VERROR\x00C42(?:601|703|883|P01)\x00M)"
-                                         R"(|\xff.\x04#42(?:000|S02|S22))([^\x00]{1,200}))");
-    if (auto const found = error.find(bytes)) {
-        ++client.invalid_statements;
-        client.statement_error = (*found)[1];
-    }
-}
-
 class ProbeRecordingReader {
 public:
     ProbeRecordingReader(Probe& probe, StartMonitor const& starts)
@@ -120,6 +108,7 @@ public:
         for (auto const& [connection, request] : probe_.run.caller_requests)
             add_probed_call(request, responses_[connection], probe_);
         add_response_texts(probe_.calls);
+        probe_.failing_operations = operations_.finish();
         for (auto& [name, replica] : probe_.programs)
             if (std::string const first = first_replica(name); first != name) {
                 std::ranges::copy(std::exchange(replica.lines, {}),
@@ -145,8 +134,11 @@ private:
             if (workloads_.at(input.client).name == sequence_program)
                 return;
             stream_clients_[input.connection / 2] = workloads_.at(input.client).name;
-            program(input).servers.insert(servers_[input.connection / 2] =
-                                              workloads_.at(input.server).name);
+            kafka::Workload const& server = workloads_.at(input.server);
+            program(input).servers.insert(servers_[input.connection / 2] = server.name);
+            operations_.on_open(input.connection, workloads_.at(input.client).name, server.name,
+                                server.service() != nullptr ? server.service()->type
+                                                            : kafka::ServiceSpec::Type::command);
         } else if (input.kind == Kind::stream_data) {
             add_stream_data(input);
         } else if (input.time >= stop_time_) {
@@ -222,9 +214,8 @@ private:
         if (client.empty())
             return;
         add_refused_login(server, input.bytes, probe_);
-        if (input.connection % 2 != 0)
-            add_statement_error(input.bytes, probe_.programs[client]);
-        else
+        operations_.on_data(input.connection, input.bytes);
+        if (input.connection % 2 == 0)
             probe_.writers.find_cleanups(server, input.bytes);
         if (input.connection % 2 == 0 && input.time >= input_start_)
             probe_.writers.on_statement(first_replica(client), server, input.bytes, input.time);
@@ -255,6 +246,7 @@ private:
     std::vector<kafka::Workload> workloads_;               // By client index.
     std::map<std::string, std::set<std::string>> groups_;  // The consumer groups of each program.
     kafka::Names names_;
+    FailingOperations operations_;
     std::string receiver_;  // The program that receives the HTTP calls.
     sim::Instant input_start_;
     sim::Instant stop_time_;

@@ -138,10 +138,13 @@ std::string input_rows_condition(std::string_view column, FieldValues const& ids
         return {};
     if (others.size() <= max_excluded && std::ranges::all_of(others, is_plain_row_value))
         return fmt::format("{} NOT IN ('{}')", column, fmt::join(others, "', '"));
-    std::string const prefix(ids.begin()->begin(),
-                             std::ranges::mismatch(*ids.begin(), *ids.rbegin()).in1);
+    std::string prefix(ids.begin()->begin(),
+                       std::ranges::mismatch(*ids.begin(), *ids.rbegin()).in1);
     if (prefix.find_first_not_of("0123456789") == std::string::npos && !prefix.starts_with("7300"))
         return {};  // Serial IDs do not keep a prefix.
+    // A probe's few inputs leave the first places of an {id:MASK} unchanged.
+    if (std::ranges::all_of(ids, [&](auto& id) { return id.size() == ids.begin()->size(); }))
+        prefix.erase(prefix.find_last_not_of("0aA-_.") + 1);
     return is_plain_row_value(prefix) ? fmt::format("CONCAT({}) LIKE '{}_%'", column, prefix) : "";
 }
 

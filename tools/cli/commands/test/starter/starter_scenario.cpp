@@ -132,12 +132,7 @@ std::string create_starter_file(std::string const& text)
         std::string name = number == 1 ? "starter.json" : fmt::format("starter-{}.json", number);
         if (std::FILE* const file = std::fopen(name.c_str(), "wx")) {
             std::fclose(file);
-            try {
-                write_file(name, text);
-            } catch (UserError const&) {
-                std::remove(name.c_str());
-                throw;
-            }
+            write_file(name, text);
             return name;
         }
         if (errno != EEXIST)
@@ -219,7 +214,7 @@ void print_findings(StarterFindings const& found, ScenarioDraft const& draft)
             print_starter_row("login", violation.what);
     for (kafka::Notice const& notice : probe.run.record.result.notices)
         if (notice.name == saved_secret_notice || notice.name == "host-unreachable" ||
-            notice.name == "request-rejected")
+            notice.name == "request-rejected" || notice.name == "write-refused")
             print_starter_row("warning", notice.what);
     for (int number = 0; ProposedFlow const& flow : found.flows)  // Numbered as in a test result.
         print_starter_row(found.flows.size() == 1 ? "flow" : fmt::format("flow {}", ++number),
@@ -234,11 +229,11 @@ void print_findings(StarterFindings const& found, ScenarioDraft const& draft)
                           fmt::format("No flow checks the processing in {}, because none requires "
                                       "its output. A pass says nothing about losses there.",
                                       fmt::join(unchecked, ", ")));
-    for (auto const& [name, program] : probe.programs)
-        if (program.invalid_statements > 2)  // Migration tools probe for their own tables.
-            print_starter_row("SQL error", fmt::format("{} of {}'s statements failed: {}",
-                                                       program.invalid_statements, name,
-                                                       program.statement_error));
+    for (FailingOperation const& operation : probe.failing_operations)
+        print_starter_row("error",
+                          fmt::format("`{}` of {} failed {} of {} times without a fault: {}",
+                                      operation.name, operation.program, operation.failures,
+                                      operation.failures + operation.successes, operation.error));
     for (auto const& [name, program] : probe.programs) {
         bool const may_explain = !probe.has_failed_program() && !program.last_lines.empty() &&
                                  draft.json["workloads"].contains(name);

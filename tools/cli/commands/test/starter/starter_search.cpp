@@ -10,6 +10,7 @@
 #include "model/serving/formats/program_text.h"
 #include "tools/cli/commands/test/starter/discovery.h"
 #include "tools/cli/commands/test/starter/example_credentials.h"
+#include "tools/cli/commands/test/starter/example_ids.h"
 #include "tools/cli/commands/test/starter/fault_plan.h"
 #include "tools/cli/commands/test/starter/flow_verification.h"
 #include "tools/cli/commands/test/starter/log_excerpt.h"
@@ -17,6 +18,7 @@
 #include "tools/cli/commands/test/starter/partition_coverage.h"
 #include "tools/cli/commands/test/starter/protobuf_topics.h"
 #include "tools/cli/commands/test/starter/sequence_offsets.h"
+#include "tools/cli/commands/test/starter/unique_values.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/importer/yaml/field_reader.h"
 #include "tools/cli/report/campaign/test_text.h"
@@ -41,7 +43,7 @@ std::string variant_text(DraftJson const& example)
     std::string marked;
     DraftJson const flat = example.flatten();
     for (auto const& field : flat.items())
-        if (importer::contains_one_of(one_line_json(field.value()), {"{id}", "{uuid}"}))
+        if (has_marks(one_line_json(field.value())))
             marked += (marked.empty() ? "a unique " : ", ") + field.key();
     return marked.empty() ? "the unchanged example" : marked;
 }
@@ -132,8 +134,11 @@ private:
                 draft_.remark("No program consumed a record. Add a consumer with --program.");
         }
         names.insert(names.end(), found_.partial_stores.begin(), found_.partial_stores.end());
+        for (FailingOperation const& operation : found_.probe.failing_operations)
+            if (!operation.is_read)  // No fault can make it worse.
+                names.push_back(operation.program);
         for (std::string const& name : names)
-            draft_.json["tags"].push_back(std::string{unchecked_tag} + name);
+            importer::add_once(draft_.json["tags"], std::string{unchecked_tag} + name);
     }
 
     // Call it after the first probe, which reads the env files.
@@ -337,7 +342,7 @@ private:
         auto const values = marked_bodies(example_.record, item_noun(example_.topic));
         auto const send = std::bind_front(&FlowSearch::send_records, this);
         if (declare_protobuf_example(example_.topic, example_.record, draft_))
-            try_variants({values.front()}, values.front(), send);
+            try_variants({values.front()}, values.front().text, send);
         if (!found_.flows.empty())
             return;
         draft_.json["schemas"].clear();
@@ -377,7 +382,7 @@ private:
     // Probes the variants of the example, and keeps the one with the most flows, or else the
     // unchanged example. If the flows leave a consumer unchecked, it tries one more variant,
     // because the ID, such as that of a response, may reach no consumer's output.
-    void try_variants(std::vector<DraftJson> const& variants, DraftJson const& unchanged,
+    void try_variants(std::vector<ExampleVariant> const& variants, DraftJson const& unchanged,
                       std::function<FlowInput(DraftJson const&)> const& send)
     {
         constexpr std::int64_t slow_consumer_wait = 120;
@@ -391,8 +396,10 @@ private:
             remarks = proposed.remarks;
             chosen = marked;
         };
-        for (DraftJson const& marked : variants) {
-            bool const is_extra = !best.flows.empty();
+        ExampleIds ids(variants.front().ids);
+        for (ExampleVariant const& variant : variants) {
+            DraftJson const& marked = variant.text;
+            bool const is_extra = !best.flows.empty() && variant.ids.empty();
             if (is_extra && marked == unchanged)
                 continue;
             FlowInput input = send(marked);
@@ -404,6 +411,8 @@ private:
                 if (!proposed.has_partial_output)
                     draft_.json["application"]["drain"] = "15m";
             }
+            if (!variant.ids.empty())
+                ids.on_probe(input, found_.probe);
             if (proposed.flows.size() > best.flows.size() || marked == unchanged)
                 keep(marked, proposed);
             if (is_extra ||
@@ -411,6 +420,9 @@ private:
                 (marked == unchanged && input.items.empty()))
                 break;
         }
+        bool const follows_other_field = std::ranges::any_of(variants, [&](auto const& variant) {
+            return variant.text == chosen && variant.ids.empty() && chosen != unchanged;
+        });
         if (DraftJson const varied = with_varied_keys(chosen, best.flows, best.probe, draft_);
             varied != chosen)
             if (ProposedFlows const proposed = propose(send(varied));
@@ -420,6 +432,7 @@ private:
         draft_.json["workloads"][sender_] = workload;
         for (std::string const& remark : remarks)
             draft_.remark(remark);
+        ids.review(found_.flows, follows_other_field, draft_);
         if (found_.obstacle.empty())
             found_.obstacle =
                 "No topic, table or printed line has an ID of every input. Mark the example's ID "
