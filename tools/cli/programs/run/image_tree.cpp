@@ -52,12 +52,12 @@ public:
             throw UserError{ExitCode::io, (context_ / pattern).string(),
                             "matches several files for " + target.string(),
                             "remove the outdated ones"};
-        for (Path const& source : sources)
-            place(source,
-                  importer::normal_path(is_into_folder && !importer::is_folder(context_ / source)
-                                            ? target / source.filename()
-                                            : target),
-                  is_built ? no_patterns_ : image_.excluded);
+        for (Path const& source : sources) {
+            bool const keeps_name = is_into_folder && !importer::is_folder(context_ / source);
+            Path const to = importer::normal_path(keeps_name ? target / source.filename() : target);
+            place(source, to, is_built ? no_patterns_ : image_.excluded);
+            copy_targets_.push_back(to);
+        }
     }
 
     // A volume starts with the image's files, so these are set aside before a mount can hide them.
@@ -96,8 +96,8 @@ public:
             place(linked / name, target / name, no_patterns_);
     }
 
-    // The host keeps the folders that it has too, such as /usr, and gets the image's files in them.
-    // A mount hides the host's folder, unless the run needs it.
+    // The host's files stay reachable in a folder that the image has too, because a runtime may be
+    // among them. A mount hides the host's folder, unless the run needs it.
     void list_paths(Path const& folder, std::vector<std::string>& paths) const
     {
         static importer::Pattern const reserved("/(?:dev|proc|sys|odradek)");
@@ -113,15 +113,29 @@ public:
                                 "is the target of a mount, but contains the project or TMPDIR",
                                 "move them, or remove this \"mount\""};
             if ((is_needed || !is_mount) && importer::is_folder(path) &&
-                is_directory(symlink_status(real(path))))
+                is_directory(symlink_status(real(path)))) {
                 list_paths(path, paths);
-            else if (!is_needed && (is_mount || !importer::path_below(context_, path) ||
-                                    !importer::is_present(path)))
+                if (is_filled_by_copy(path))
+                    paths.push_back(path / "");
+            } else if (!is_needed && (is_mount || !importer::path_below(context_, path) ||
+                                      !is_linked(path, path))) {
                 paths.push_back(path);
+            }
         }
     }
 
 private:
+    // False for the folders of the system, whose listing the host's runtimes need.
+    bool is_filled_by_copy(Path const& folder) const
+    {
+        static importer::Pattern const system(
+            R"(/(?:etc|tmp|usr|usr/local)|(?:/usr|/usr/local)?/(?:s?bin|lib\d*|etc/ssl)(?:/.*)?)");
+        return !system.matches(folder.native()) &&
+               std::ranges::any_of(copy_targets_, [&](Path const& target) {
+                   return target.parent_path() == folder || importer::path_below(target, folder);
+               });
+    }
+
     void clear(Path const& target)
     {
         make_folder(target.parent_path());
@@ -285,6 +299,7 @@ private:
     Path root_;
     std::vector<std::string> const no_patterns_{};
     std::map<Path, Mount> mounts_;  // By target, so that a folder precedes the mounts in it.
+    std::vector<Path> copy_targets_;
     int files_{0};
     std::uintmax_t bytes_{0};
 };
@@ -297,8 +312,9 @@ std::string ImageTree::translated(std::string_view text) const
     std::string result;
     while (auto const found = word.consume(text)) {
         std::string const folder = std::string{(*found)[2]} + "/";
-        bool const is_inside = std::ranges::any_of(
-            paths, [&](std::string const& path) { return folder.starts_with(path + "/"); });
+        bool const is_inside = std::ranges::any_of(paths, [&](std::string const& path) {
+            return folder == path || folder.starts_with(path + "/");
+        });
         result.append((*found)[1]).append(is_inside ? root : "").append((*found)[2]);
     }
     return result.append(text);

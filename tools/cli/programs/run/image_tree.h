@@ -14,7 +14,9 @@ namespace odradek::cli {
 
 struct ImageTree {
     std::string root;
-    std::vector<std::string> paths;  // The absolute paths that lead into the tree.
+    // The absolute paths that lead into the tree. A final slash marks a folder that the host has
+    // too: its listing and new files are the tree's, and the host's other files stay reachable.
+    std::vector<std::string> paths;
 
     // Puts the root before each of these paths in a command, option or list.
     std::string translated(std::string_view text) const;

@@ -34,6 +34,18 @@ bool is_within(std::string const& path, std::string_view directory)
 
 bool exists_on_host(std::string const& path) { return ::access(path.c_str(), F_OK) == 0; }
 
+// An image path with a final slash is a folder in which the host's files stay reachable.
+bool is_in_image(std::string const& path, std::string const& image_path)
+{
+    if (!image_path.ends_with('/'))
+        return is_within(path, image_path);
+    if (!is_within(path, std::string_view{image_path}.substr(0, image_path.size() - 1)))
+        return false;
+    std::size_t const name = path.find_first_not_of("/.", image_path.size());
+    return name == std::string::npos ? !path.ends_with("..") && !path.ends_with("../")
+                                     : !exists_on_host(path.substr(0, path.find('/', name)));
+}
+
 std::string visible_path(Call const& call, std::string path)
 {
     std::string const& hidden = call.machine.settings.private_directory;
@@ -157,7 +169,7 @@ std::string real_path(Call const& call, std::string path)
     if (is_within(path, private_mount))
         return path.replace(0, private_mount.size(), hidden);
     for (std::string const& image_path : call.program.image_paths)
-        if (is_within(path, image_path))
+        if (is_in_image(path, image_path))
             return call.program.image_root + path;
     // Keep new shared memory files in the private directory: two runs of a seed choose the same
     // random names, and a killed program removes nothing.
