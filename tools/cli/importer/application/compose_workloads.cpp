@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "model/base/text/encodings.h"
 #include "tools/cli/importer/application/compose_service.h"
 #include "tools/cli/importer/application/host_command.h"
 #include "tools/cli/importer/application/interpolation.h"
@@ -144,12 +145,17 @@ void read_init_scripts(ComposeService const& service, DraftJson& json, ScenarioD
 void read_health_check(ComposeService const& service, DraftJson& json, ScenarioDraft& draft)
 {
     static Pattern const url(R"((?:http://[\w.-]+|(?:curl|wget)\s.*\b(?:localhost|127\.0\.0\.1)))"
-                             R"(:([1-9]\d{1,4})(/[\w./-]*)?)");
+                             R"(:([1-9]\d{1,4})([/?](?:[^\s"'`;|)<>&#\\]|\\?&[\w%])*)?)");
+    static Pattern const unescaped(R"([^\w/.~?=&%:,+-])");
     std::string const& check = service.container().health_check;
     if (auto const parts = url.find(check)) {
         json["port"] =
             parse_int32((*parts)[1], service.node.origin, "the health check's port", 1, UINT16_MAX);
-        json["readyPath"] = (*parts)[2].empty() ? "/" : (*parts)[2];
+        std::string path = (*parts)[2].starts_with('/') ? "" : "/";
+        for (char const c : (*parts)[2])
+            if (std::string const byte{c}; c != '\\')
+                path += unescaped.matches(byte) ? kafka::percent_encoded(byte) : byte;
+        json["readyPath"] = path;
     } else if (!check.empty()) {
         draft.left_out["health checks without a URL"].push_back(service.node.key);
     }

@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
+#include "tools/cli/importer/application/nodemon.h"
 #include "tools/cli/importer/input/input_error.h"
 #include "tools/cli/importer/input/pattern.h"
 #include "tools/cli/importer/yaml/field_reader.h"
@@ -17,13 +18,22 @@ namespace odradek::importer {
 namespace {
 
 // Finds a command that compiles or installs. It would do so in every seed, without a network.
-std::optional<Captures> find_build_step(std::string_view command)
+// A single word, such as `make`, counts only where a shell or wrapper expects a command.
+std::optional<std::string_view> find_build_step(std::string_view command)
 {
     static Pattern const step(
-        R"(\b(?:(?:go|cargo|dotnet)\s+(?:run|build|publish|watch)|mvnw?|gradlew?|sbt|tsc|make)"
-        R"(|nest\s+(?:start|build)|(?:npm|pnpm|yarn)\s+(?:ci|install|(?:run\s+)?build\S*))"
-        R"(|(?:pip3?|poetry|bundle)\s+install|uv\s+sync|CompileDaemon|air|reflex)(?:\s|$))");
-    return step.find(command);
+        R"(\b((?:go|cargo|dotnet)\s+(?:run|build|publish|watch)|nest\s+(?:start|build))"
+        R"(|(?:npm|pnpm|yarn)\s+(?:ci|install|(?:run\s+)?build\S*))"
+        R"(|(?:pip3?|poetry|bundle)\s+install|uv\s+sync)(?:[\s;&|)]|$))");
+    static Pattern const tool(
+        R"re((?:^|[;&|(`\n]|sh\s+-\w*c\s ["']?) (?:(?:\w+=(?:"[^"]*"|'[^']*'|\S)*|-\S*|\S*(?:entrypoint|wait))re"
+        R"re(\S*(?:\s[^;&|]*\s--)?|exec|env|time|nice|sudo|then|else|do|npx|npm|yarn|pnpm|sh|bash)re"
+        R"re(|(?:poetry|uv|pipenv|pdm)\s+run)\s+)*(?:\S*/)?)re"
+        R"re((mvnw?|gradlew?|sbt|tsc|make|CompileDaemon|air|reflex)(?:[\s;&|)]|$))re");
+    for (Pattern const* const pattern : {&step, &tool})
+        if (auto const found = pattern->find(command))
+            return (*found)[1];
+    return std::nullopt;
 }
 
 bool is_installed(std::string const& name)
@@ -61,7 +71,7 @@ public:
         remove_reloader();
         if (std::string const text = line(); auto const step = find_build_step(text))
             need(fmt::format("its command builds it (`{}`); build it once, and name the result",
-                             trim((*step)[0])));
+                             *step));
         for (ImageStage const& stage : service_.stages)
             for (std::string const& place : stage.unsupported)
                 need(fmt::format("the form of COPY or ADD at {} is not supported", place));
@@ -150,6 +160,8 @@ private:
         } else if (equals_one_of(name, {"sh", "bash", "ash"}) && words_.size() > 2 &&
                    words_[1] == "-c") {
             return unwrap_shell();
+        } else if (auto const direct = without_nodemon(words_, result_.directory)) {
+            words_ = *direct;
         } else {
             return equals_one_of(name, {"npm", "yarn", "pnpm"}) && use_package_script();
         }
@@ -160,9 +172,8 @@ private:
     // program in it has crashed.
     void remove_reloader()
     {
-        static Pattern const nodemon(R"((?:npx\s)?nodemon(?:\s-L|\s--legacy-watch)?\s\S+js)");
-        if (nodemon.matches(fmt::format("{}", fmt::join(words_, " "))))
-            words_ = {"node", words_.back()};
+        if (contains_one_of(line(), {"nodemon"}) && !contains_one_of(line(), {"--exitcrash"}))
+            replace_word("nodemon", "nodemon --exitcrash");
         else if (words_.size() > 2 && words_[0] == "node" && words_[1] == "--watch")
             words_.erase(words_.begin() + 1);
         else if (contains_one_of(line(), {"uvicorn"}))
@@ -178,7 +189,8 @@ private:
         Words const parts = split_at_any(text, " ");
         if (auto const found = std::ranges::find(words_, old); found != words_.end())
             words_.insert(words_.erase(found), parts.begin(), parts.end());
-        else if (auto const at = Pattern(R"(\s()" + old + R"()(?:[\s;]|$))").find(words_.back()))
+        else if (auto const at =
+                     Pattern(R"((?:^|[\s/])()" + old + R"()(?:[\s;]|$))").find(words_.back()))
             words_.back().replace(static_cast<std::size_t>((*at)[1].data() - words_.back().data()),
                                   old.size(), text);
     }

@@ -6,11 +6,13 @@ sources += files(
   'container_files.cpp',
   'curl_body.cpp',
   'curl_request.cpp',
+  'database_images.cpp',
   'dockerfile.cpp',
   'dotenv.cpp',
   'host_command.cpp',
   'image_layout.cpp',
   'interpolation.cpp',
+  'nodemon.cpp',
   'resolved_project.cpp',
   'scenario_draft.cpp',
 )
