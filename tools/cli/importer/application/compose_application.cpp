@@ -6,6 +6,7 @@
 
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/importer/application/compose_service.h"
+#include "tools/cli/importer/application/database_images.h"
 #include "tools/cli/importer/application/resolved_project.h"
 #include "tools/cli/importer/input/input_error.h"
 #include "tools/cli/importer/input/pattern.h"
@@ -157,7 +158,7 @@ private:
         else if ((node["build"] || runtime.matches(service.image)) && service.image != "nginx" &&
                  (has_command || !service.missing.empty()))
             add_compose_program(service, {}, draft_);
-        else
+        else if (!add_unknown_database(service, draft_))
             draft_.left_out["no sources to run; see --program"].push_back(node.key);
     }
 
