@@ -25,6 +25,14 @@ bool survived_by_retrying(JudgedCell const& cell)
     return cell.result == CellResult::survived && cell.reaction == JudgedCell::Reaction::retrying;
 }
 
+// The programs recovered from the fault, but its run has no verdict.
+bool lacks_final_checks(JudgedCell const& cell)
+{
+    return cell.result == CellResult::undecided &&
+           cell.progress == JudgedCell::Progress::recovered &&
+           !cell.run->result.inconclusive_because.empty();
+}
+
 std::string cell_grid(ErrorPathTable const& table)
 {
     constexpr std::array<char const*, cell_result_names.size()> marks{
@@ -42,8 +50,10 @@ std::string cell_grid(ErrorPathTable const& table)
             rows.push_back({"  " + sim::one_line(cell.row())});
         auto const column = 1 + static_cast<std::size_t>(cell.fault);
         rows.back().resize(std::max(rows.back().size(), column + 1));
-        rows.back()[column] =
-            survived_by_retrying(cell) ? "ok*" : marks.at(static_cast<std::size_t>(cell.result));
+        rows.back()[column] = lacks_final_checks(cell) ? "(ok)"
+                              : survived_by_retrying(cell)
+                                  ? "ok*"
+                                  : marks.at(static_cast<std::size_t>(cell.result));
         previous = &cell;
     }
     return previous == nullptr ? "" : aligned_text(rows, "l", 0) + "\n";
@@ -117,7 +127,11 @@ std::string cell_legend(ErrorPathTable const& table)
                      ? "Not run."
                      : "Not run: the table was stopped (see --keep-going), or it depends on a "
                        "failed cell.");
-    if (table.count(CellResult::undecided) != 0)
+    auto const stopped = std::ranges::count_if(table.cells, lacks_final_checks);
+    if (stopped != 0)
+        add("(ok)",
+            "Undecided: the programs recovered, but the run ended before its final checks.");
+    if (table.count(CellResult::undecided) > static_cast<std::size_t>(stopped))
         add("?", "Undecided: the run's problem belongs to no single cell. Narrow it with --only.");
     if (table.count(CellResult::not_reached) != 0)
         add("?", "Not reached: the operation did not occur again, as when the inputs have used up "
