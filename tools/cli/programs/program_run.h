@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "model/serving/error_paths/cell.h"
 #include "tools/cli/runner/runs/one_run.h"
 
 namespace odradek::cli {
@@ -49,6 +50,8 @@ struct ProgramSettings {
     // that sent it stays paused until it is stopped.
     std::function<bool(std::string const& workload, std::string const& request)> pauses_sender{};
     std::function<void(std::string const& text)> on_slow_run{};
+    // Optional. It periodically gets the state of the table of error paths.
+    std::function<void(std::vector<kafka::ErrorPathCell> cells)> on_cells{};
     StartMonitor* start_monitor{nullptr};  // Optional, and for one run only.
 };
 

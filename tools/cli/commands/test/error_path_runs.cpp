@@ -61,13 +61,18 @@ kafka::Scenario scenario_for_error_paths(kafka::Scenario scenario, ErrorPathArgu
     return scenario;
 }
 
-// A cell is repeated while the operations that it has revealed are untested.
+// A cell is repeated if the operations that it has revealed are untested. That waits until the
+// other cells are done, because each failure among them would otherwise cost another repetition.
 std::vector<std::string> tested_cells(ErrorPathTable const& table)
 {
+    bool const has_other_cells = std::ranges::any_of(table.cells, [](JudgedCell const& cell) {
+        return cell.result == CellResult::not_run && cell.parent.empty();
+    });
     std::vector<std::string> names;
     for (JudgedCell const& cell : table.cells)
         if (cell.result > CellResult::not_run &&
-            ((cell.result != CellResult::survived && cell.result != CellResult::unchecked) ||
+            (has_other_cells ||
+             (cell.result != CellResult::survived && cell.result != CellResult::unchecked) ||
              std::ranges::none_of(table.cells, [&](JudgedCell const& other) {
                  return other.result == CellResult::not_run && other.parent == cell.name();
              })))
@@ -90,6 +95,23 @@ void print_table_progress(ErrorPathTable const& table, RunRecord const& run)
     fmt::print(stderr, "odradek: {} so far; Ctrl-C prints the table\n", error_path_totals(table));
 }
 
+// "12 of 28 cells, 1 failed"
+std::string cell_progress_text(kafka::Scenario const& scenario, std::vector<RunRecord const*> runs,
+                               RunRecord const* current)
+{
+    if (current != nullptr)
+        runs.push_back(current);
+    ErrorPathTable const table = error_path_table(scenario, runs);
+    if (table.cells.empty())
+        return "finding the operations" + virtual_time_text();
+    std::size_t const planned = table.cells.size() - table.count(CellResult::omitted);
+    std::size_t const failed = table.count(CellResult::failed);
+    return fmt::format("{} of {} cells{}{}", planned - table.count(CellResult::not_run), planned,
+                       failed == 0 ? "" : fmt::format(", {} failed", failed), virtual_time_text());
+}
+
+// Throws a UserError unless it is about a file, such as a full disk, and there are cells to print.
+// The last run then has it as its storage failure.
 RunsDone run_error_paths(Sweep sweep, SweepArguments const& arguments, SweepOptions options,
                          ProgramChoice const& programs)
 {
@@ -101,8 +123,26 @@ RunsDone run_error_paths(Sweep sweep, SweepArguments const& arguments, SweepOpti
         auto const start = std::chrono::steady_clock::now();
         variant.scenario = std::make_shared<kafka::Scenario const>(scenario);
         Campaign const campaign({sweep}, "");
-        ProgramExecutor const executor{campaign, arguments, options, {programs}};
-        RunsDone one = Conductor(campaign, options, executor, nullptr).perform();
+        ProgramExecutor executor{campaign, arguments, options, {programs}};
+        executor.report_cells();
+        Conductor conductor(campaign, options, executor, nullptr);
+        conductor.set_progress_text(
+            [&] { return cell_progress_text(scenario, runs, conductor.partial_result(0)); });
+        RunsDone one;
+        try {
+            one = conductor.perform();
+        } catch (UserError const& error) {
+            if (RunRecord const* const partial = conductor.partial_result(0))
+                done.records[runs.size()] = *partial;
+            if (error.code != ExitCode::io || done.records.empty())
+                throw;
+            done.records.rbegin()->second.storage_failure = error.file + ": " + error.message;
+            fmt::print(stderr, "odradek: {}; the table is incomplete\n",
+                       done.records.rbegin()->second.storage_failure);
+            return done;
+        }
+        if (conductor.runner().out_of_time() && !arguments.quiet)
+            fmt::print(stderr, "odradek: the time budget of {} expired\n", arguments.time_budget);
         if (one.records.empty())
             return done;
         if (runs.empty())
@@ -112,8 +152,8 @@ RunsDone run_error_paths(Sweep sweep, SweepArguments const& arguments, SweepOpti
         auto const& tested = scenario.application.error_paths.tested = tested_cells(table);
         std::size_t const before =
             std::exchange(finished_cells, table.cells.size() - table.count(CellResult::not_run));
-        if (before == finished_cells || !has_runnable_cell(table, tested) ||
-            (has_failed(*runs.back()) && !options.keep_going))
+        if (conductor.runner().must_stop() || before == finished_cells ||
+            !has_runnable_cell(table, tested) || (has_failed(*runs.back()) && !options.keep_going))
             return done;
         if (options.budget_ms)
             *options.budget_ms -= std::min<std::int64_t>(

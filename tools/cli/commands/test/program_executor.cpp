@@ -16,6 +16,7 @@
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/programs/run/slow_run_monitor.h"
 #include "tools/cli/report/campaign/output.h"
+#include "tools/cli/runner/campaign/conductor.h"
 #include "tools/cli/runner/campaign/simulation_executor.h"
 #include "tools/cli/runner/campaign/test_details.h"
 #include "tools/cli/runner/results/findings/failure_counts.h"
@@ -126,6 +127,36 @@ void save_replayed_trace(ProgramRun& run, RunFolder& folder)
             record.result.digest, replay.result.digest);
 }
 
+// Sends the main process a result that stands if the run never ends.
+struct CellReporter {
+    void operator()(std::vector<kafka::ErrorPathCell> cells)
+    {
+        using Progress = kafka::ErrorPathCell::Progress;
+        std::size_t finished = 0;
+        for (kafka::ErrorPathCell& cell : cells)
+            if (cell.progress == Progress::recovered)
+                ++finished;
+            else if (cell.progress != Progress::not_reached || cell.end == sim::Instant::never())
+                cell.progress = Progress::waiting;
+        if (std::pair const counts{cells.size(), finished}; std::exchange(sent, counts) == counts)
+            return;
+        RunRecord record;
+        record.seed = seed;
+        record.outcome = Outcome::inconclusive;
+        record.result.inconclusive_because = "the run was stopped before its final checks";
+        TestDetails details;
+        details.has_check = has_check;
+        details.cells = std::move(cells);
+        set_test_details(record, std::move(details));
+        send_partial_result(run, std::move(record));
+    }
+
+    std::size_t run;
+    std::uint64_t seed;
+    bool has_check;
+    std::pair<std::size_t, std::size_t> sent{};  // All cells, and the finished ones.
+};
+
 // Locks the scenario's output directory, because concurrent tests must not mix their files.
 FileLock reserve_scenario_directory(std::string const& directory)
 {
@@ -170,12 +201,12 @@ std::string ProgramExecutor::folder_of(std::size_t run) const
     return run_folder_path(out_, campaign_.scenario_of(run), campaign_.seed_of(run));
 }
 
-ProgramRun ProgramExecutor::run_with_limit(std::size_t run, std::string const& folder) const
+ProgramRun ProgramExecutor::run_with_limit(std::size_t run, ProgramSettings const& settings,
+                                           std::string const& folder) const
 {
     CpuLimit const limit{std::optional<std::chrono::seconds>{options_.run_limit_s}};
     Watch watch{limit.exceeded()};
-    ProgramRun result = run_programs(campaign_.request_of(run),
-                                     choices_[campaign_.part_of(run)].settings, folder, watch);
+    ProgramRun result = run_programs(campaign_.request_of(run), settings, folder, watch);
     RunRecord& record = result.record;
     if (options_.run_limit_s && record.outcome == Outcome::interrupted) {
         record.outcome = Outcome::violated;
@@ -194,9 +225,14 @@ RunRecord ProgramExecutor::execute(std::size_t run) const
     ProgramChoice const& choice = choices_[campaign_.part_of(run)];
     RunFolder folder(out_, campaign_.scenario_of(run), campaign_.seed_of(run));
     save_programs(choice, folder.path());
-    ProgramRun result = run_with_limit(run, folder.path());
+    ProgramSettings settings = choice.settings;
+    if (reports_cells_)
+        settings.on_cells = CellReporter{run, campaign_.seed_of(run), settings.check.has_value()};
+    ProgramRun result = run_with_limit(run, settings, folder.path());
     RunRecord& record = result.record;
     set_test_details(record, describe_program_run(result, choice.settings, folder.path()));
+    if (reports_cells_ && has_failed(record))  // The replay for its trace takes time.
+        send_partial_result(run, record);
     if (options_.run_twice && is_in_share(run, *options_.run_twice) && result.recorded)
         check_determinism(run, record);
     TestDetails details = *record.test;
@@ -251,8 +287,9 @@ RunRecord ProgramExecutor::rerun(std::size_t run) const
     try {
         fs::path const directory = rerun_directory(folder_of(run));
         fs::create_directories(directory);
-        ProgramRun second = run_with_limit(run, directory.string());
-        if (second.recorded && !choices_[campaign_.part_of(run)].settings.real_time)
+        ProgramSettings const& settings = choices_[campaign_.part_of(run)].settings;
+        ProgramRun second = run_with_limit(run, settings, directory.string());
+        if (second.recorded && !settings.real_time)
             set_test_details(second.record,
                              {.first_difference = first_rerun_difference(
                                   campaign_.scenario_of(run), folder_of(run), directory)});

@@ -24,6 +24,9 @@ public:
     ProgramExecutor(Campaign const& campaign, SweepArguments const& arguments,
                     SweepOptions const& options, std::vector<ProgramChoice> choices);
 
+    // Makes each run send its finished cells of error paths as partial results.
+    void report_cells() { reports_cells_ = true; }
+
     RunRecord execute(std::size_t run) const override;
     RunRecord rerun(std::size_t run) const override;
     void discard(std::size_t run) const override;
@@ -33,7 +36,8 @@ public:
 
 private:
     std::string folder_of(std::size_t run) const;
-    ProgramRun run_with_limit(std::size_t run, std::string const& folder) const;
+    ProgramRun run_with_limit(std::size_t run, ProgramSettings const& settings,
+                              std::string const& folder) const;
     void check_determinism(std::size_t run, RunRecord& record) const;
     void complete_folder(std::size_t run, ProgramRun& result, RunFolder& folder) const;
 
@@ -43,6 +47,7 @@ private:
     std::string out_;
     std::map<std::string, FileLock> locks_;  // By directory.
     std::set<std::size_t> always_kept_;      // Runs that keep their folder if they pass.
+    bool reports_cells_{false};
 };
 
 }  // namespace odradek::cli

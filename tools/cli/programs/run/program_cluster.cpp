@@ -125,7 +125,20 @@ void ProgramCluster::review_progress()
         state_ = State::stopped;
     else if (std::string reason = budget_.exceeded(reviewed_bytes_); !reason.empty())
         cut_short(std::move(reason));
+    report_cells();
     flush_files();
+}
+
+void ProgramCluster::report_cells()
+{
+    constexpr sim::Duration interval{2'000'000'000};
+    if (!settings_.on_cells || now() - cells_reported_at_ < interval)
+        return;
+    cells_reported_at_ = now();
+    kafka::ExternalResult result;
+    std::vector<kafka::Notice> unused;
+    cluster_.gateway().describe(result, unused);
+    settings_.on_cells(result.error_paths->cells);
 }
 
 void ProgramCluster::cut_short(std::string reason)

@@ -84,6 +84,7 @@ private:
     bool must_stop() const { return cluster_.over() || watch_.interrupted; }
     bool collect_outputs();
     void review_progress();  // Periodically reports progress, and decides whether to stop early.
+    void report_cells();
     void submit_line(std::uint32_t client, OutputStream stream, std::string line);
 
     RunRequest const& request_;
@@ -110,6 +111,7 @@ private:
     std::uint64_t reviewed_events_{0};
     std::uint64_t reviewed_bytes_{0};
     sim::Instant reviewed_time_;
+    sim::Instant cells_reported_at_;
 };
 
 }  // namespace odradek::cli

@@ -152,8 +152,17 @@ void Conductor::run_all()
     }
 }
 
+RunRecord const* Conductor::partial_result(std::size_t run) const
+{
+    return partial_.contains(run) ? &partial_.at(run).record : nullptr;
+}
+
 void Conductor::show_progress()
 {
+    if (progress_text_) {
+        runner_.progress.say(progress_text_());
+        return;
+    }
     if (!campaign_.is_guided()) {
         runner_.show_progress();
         return;
@@ -208,7 +217,8 @@ RunLine Conductor::line_of(Processes::Done const& done)
     line.run = run_of_task(done.order);
     if (auto const partial = partial_.find(line.run); partial != partial_.end()) {
         line = partial->second;  // Keeps the findings from before the worker died.
-        set_cut_short(line.record, false);
+        if (campaign_.is_guided())
+            set_cut_short(line.record, false);
     }
     std::size_t const part = campaign_.part_of(line.run);
     line.record.variant = campaign_.parts()[part].variant;
@@ -257,7 +267,8 @@ void Conductor::on_worker_done(Processes::Done const& done)
 
 void Conductor::on_partial_result(RunLine line)
 {
-    set_cut_short(line.record, true);
+    if (campaign_.is_guided())
+        set_cut_short(line.record, true);
     if (!has_failed(line.record))
         line.record.outcome = Outcome::inconclusive;
     RunLine& known = partial_[line.run];

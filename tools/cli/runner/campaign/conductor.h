@@ -4,6 +4,7 @@
 // (Campaign::turn_of).
 #pragma once
 
+#include <functional>
 #include <limits>
 #include <map>
 #include <optional>
@@ -18,8 +19,8 @@
 
 namespace odradek::cli {
 
-// With --strategy guided, each run is a long search for failures. A worker calls this with the
-// result so far, which is reported if the search is cut short.
+// For a long run, such as a guided search or a table of error paths. A worker calls this with the
+// result so far, which is reported if the run is cut short.
 void send_partial_result(std::size_t run, RunRecord record);
 
 class Conductor {
@@ -32,6 +33,9 @@ public:
     void resume_from(std::vector<RunLine> lines);
     // Throws the UserError of the earliest run that has one, unless a failure ends the sweep first.
     RunsDone perform();
+    // The run's last partial result; null if it has none. It outlasts an error of perform().
+    RunRecord const* partial_result(std::size_t run) const;
+    void set_progress_text(std::function<std::string()> text) { progress_text_ = std::move(text); }
 
     CampaignRunner const& runner() const { return runner_; }
     std::size_t resumed_count() const { return resumed_count_; }
@@ -60,7 +64,8 @@ private:
     SweepFolder* folder_;
     CampaignRunner runner_;
     RunsDone done_;
-    std::map<std::size_t, RunLine> partial_;  // Unfinished searches.
+    std::map<std::size_t, RunLine> partial_;  // Unfinished runs.
+    std::function<std::string()> progress_text_;
     std::size_t resumed_count_{0};
     std::size_t next_position_{0};
     std::string folder_failure_;
