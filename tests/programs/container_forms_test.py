@@ -33,7 +33,7 @@ class Forms(ComposeCase):
         self.assertEqual([services[name]["command"] for name in found ^ builds], [])
 
     def test_nodemon_cannot_hide_a_crash(self):
-        cases = [
+        cases: list = [
             ("nodemon", {}, "node index.js"),
             ("nodemon", {"nodemon.json": {"exec": "node a.js"}}, "node a.js"),
             ("nodemon", {"package.json": {"main": "a.js"}}, "node a.js"),
@@ -75,9 +75,11 @@ class Forms(ComposeCase):
                  "redis": ("redis", "REDIS_ARGS", 6379),
                  "postgresql": ("postgres", "POSTGRES_DB", 5432),
                  "mongodb": ("mongo", "MONGO_INITDB_DATABASE", 27017)}
-        services, expected = {}, []
+        services: dict = {}
+        expected = []
         for kind, (word, variable, port) in kinds.items():
-            name, env = {"image": f"acme/{word}-small:8"}, {"environment": {variable: "shop"}}
+            name: dict = {"image": f"acme/{word}-small:8"}
+            env: dict = {"environment": {variable: "shop"}}
             for i, (service, is_database) in enumerate([
                     (name | env, True), (name | {"expose": [port]}, True),
                     (env | {"ports": [f"1{port % 10000}:{port}"]}, True),
