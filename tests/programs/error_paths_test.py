@@ -145,11 +145,12 @@ class Counts(Case):
         self.assertEqual(self.table(1, handler, only=[PARKED_FAILS, second]),
                          {PARKED_FAILS: "survived", second: "failed"})
 
-    def test_the_dead_letter_of_another_occurrence_does_not_excuse_a_loss(self):
+    def test_the_error_handling_of_another_occurrence_does_not_hide_a_loss(self):
         self.scenario["topics"]["events"] = self.scenario["topics"]["bills"]
-        handler = (f"{CORRECT}; send('events', order + b'!'); "
-                   "send('events') or insist(lambda: send('parked'))")
-        self.table(1, handler, only=["app:produce-events:fails"])
+        for first, second in (("order + b'!'", "send('events') or insist(lambda: send('parked'))"),
+                              ("b'x'", "send('events', b'x') or sys.exit(1)")):
+            self.table(1, f"{CORRECT}; send('events', {first}); {second}",
+                       only=["app:produce-events:fails"])
 
     def test_a_repeat_does_not_hide_a_loss(self):
         handler = (f"{CORRECT}; path = os.environ['TMPDIR'] + '/' + order.decode()\n"

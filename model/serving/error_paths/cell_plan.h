@@ -9,6 +9,8 @@
 
 namespace odradek::kafka::serving {
 
+inline constexpr std::uint64_t inputs_per_fault = 3;
+
 // How many rows an operation gets: one for each of its occurrences for an input, or none.
 using RowCounter = std::function<std::uint64_t(OperationKey const&, OperationFaults::Usage const&)>;
 

@@ -111,8 +111,8 @@ Interception OperationFaults::intercept(ProgramContext const& context, Aimed& ai
     if (aimed.passed < aimed.occurrence)
         return Interception::pass;
     auto const was_hit = [&](std::uint64_t content) { return aimed.by_content.contains(content); };
-    if (aimed.all.count != 0 && aimed.scope != Scope::all &&
-        (aimed.scope == Scope::none || std::ranges::none_of(operation.contents, was_hit)))
+    if (aimed.all.count != 0 && aimed.limit &&
+        (aimed.all.count >= *aimed.limit || std::ranges::none_of(operation.contents, was_hit)))
         return Interception::pass;
     aimed.link = request.link;
     if (aimed.fault == OperationFault::response_lost || aimed.fault == OperationFault::killed_after)
@@ -188,9 +188,10 @@ bool OperationFaults::refuses(Key const& key) const
     });
 }
 
-void OperationFaults::aim(Key key, OperationFault fault, std::uint64_t occurrence, Scope scope)
+void OperationFaults::aim(Key key, OperationFault fault, std::uint64_t occurrence,
+                          AttemptLimit limit)
 {
-    aimed_.push_back({std::move(key), fault, occurrence, scope});
+    aimed_.push_back({std::move(key), fault, occurrence, limit});
 }
 
 Interception OperationFaults::silence(ProgramLink link, sim::Instant until)

@@ -56,13 +56,13 @@ public:
 
         void add(sim::Instant now);
     };
-    // The requests that a persistent fault hits after its first one.
-    enum class Scope : std::uint8_t { all, identical, none };
+    // Limits a persistent fault to the requests that equal its first one, and to this many.
+    using AttemptLimit = std::optional<std::uint64_t>;
     struct Aimed {
         Key key;
         OperationFault fault{};
         std::uint64_t occurrence{1};  // The fault begins with this request or record.
-        Scope scope{};
+        AttemptLimit limit{};
         std::uint64_t passed{0};
         std::optional<ProgramLink> link{};  // Of the latest request from that occurrence on.
         Attempts all{};
@@ -87,7 +87,7 @@ public:
     ProgramOperations pending(ProgramLink link) const;
     bool refuses(Key const& key) const;  // True from the first failed attempt on.
 
-    void aim(Key key, OperationFault fault, std::uint64_t occurrence, Scope scope = {});
+    void aim(Key key, OperationFault fault, std::uint64_t occurrence, AttemptLimit limit = {});
     Aimed const& last_aimed() const { return aimed_.back(); }
     // True if a connection is still open on which a request or response was dropped.
     bool is_awaited() const { return !silenced_.empty(); }

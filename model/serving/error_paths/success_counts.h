@@ -26,6 +26,7 @@ public:
     void remove(std::string const& program, std::uint32_t client,
                 ProgramOperation const& operation);
     void add_rows(OperationKey const& key, std::uint64_t rows) { rows_[key] += rows; }
+    void abort_transaction(std::uint32_t client) { uncommitted_.erase(client); }
     Count of(OperationKey const& key) const;
     void clear();
 

@@ -17,7 +17,6 @@ namespace {
 
 using CellProgress = ErrorPathCell::Progress;
 
-constexpr std::uint64_t inputs_per_fault = 3;
 constexpr sim::Duration connection_outage = 130_s;  // Above Java's delivery.timeout.ms.
 
 // A program that is killed before a connection must start while that server is unreachable.
@@ -262,7 +261,7 @@ void ErrorPathTester::end_cell(TestedSystem const& system)
         return rounds_.begin(system.context);
     }
     suspected_.clear();
-    scope_ = {};
+    attempt_limit_.reset();
     if (ErrorPathCell& cell = cells_[current_]; cell.progress == CellProgress::healed) {
         cell.progress = CellProgress::recovered;
         add_cells(system.context, &cell);
@@ -302,7 +301,7 @@ void ErrorPathTester::begin_cell(TestedSystem const& system)
             occurrence = cell.occurrence;
         }
     faults_.aim(key_of(next), starts_in_outage(next, faults_) ? OperationFault::fails : next.fault,
-                next.occurrence, scope_);
+                next.occurrence, attempt_limit_);
     stage_ = Stage::fault;
     next.progress = CellProgress::not_reached;
     next.reaction = {};
@@ -415,6 +414,7 @@ void ErrorPathTester::end_fault(ProgramContext const& context)
     faults_.heal(context);
     cell.end = context.now();
     fault_end_ = {cell.end, context.cluster.engine().last().event.seq};
+    has_hit_others_ = aimed.by_content.size() > 1;
     cell.attempts = aimed.all.count;
     cell.input_attempts =
         cell.reaction == ErrorPathCell::Reaction::retrying ? attempts_before_giving_up(aimed) : 0;

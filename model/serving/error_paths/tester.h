@@ -76,8 +76,7 @@ private:
     bool awaits_dependence_test(TestedSystem const& system);
     Shortfalls shortfalls(TestedSystem const& system) const;
     void await_late_work(TestedSystem const& system);
-    std::string find_substitute() const;
-    bool needs_narrow_fault(TestedSystem const& system) const;
+    OperationFaults::AttemptLimit narrower_fault(TestedSystem const& system) const;
     void judge_shortfalls(TestedSystem const& system, Shortfalls found);
     void continue_control(TestedSystem const& system);
     void end_control(TestedSystem const& system, Shortfalls const& found);
@@ -98,7 +97,8 @@ private:
     std::size_t healthy_operations_{0};  // At the first.
     std::uint64_t warm_up_inputs_{0};
     std::uint64_t held_inputs_{0};
-    OperationFaults::Scope scope_{};
+    OperationFaults::AttemptLimit attempt_limit_;
+    bool has_hit_others_{false};  // The last fault has hit different requests.
     bool has_killed_{false};
     std::optional<sim::Instant> queried_;  // During the current fault.
     check::Moment fault_end_;

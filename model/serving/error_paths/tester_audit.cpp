@@ -31,6 +31,18 @@ bool has_shortfall(std::vector<WorkAudit::Shortfall> const& shortfalls, Operatio
     return std::ranges::count(shortfalls, key, &WorkAudit::Shortfall::key) != 0;
 }
 
+// A write that the healthy rounds never had, and that known dead letters do not explain; or empty.
+std::string find_substitute_write(OperationFaults const& faults, std::size_t healthy_operations,
+                                  std::uint64_t excused_inputs, ErrorPathSpec const& spec)
+{
+    for (auto const& [key, usage] : faults.usage())
+        if (usage.order > healthy_operations && has_effect(usage.kind()) &&
+            faults.successes().of(key).total > excused_inputs &&
+            !ErrorPathCell{key.first, key.second}.matches_any(spec.accepted))
+            return key.second;
+    return {};
+}
+
 }  // namespace
 
 // -- Rates
@@ -170,31 +182,36 @@ void ErrorPathTester::await_late_work(TestedSystem const& system)
     }
 }
 
-// A successful write that the healthy rounds never had; empty if there is none.
-std::string ErrorPathTester::find_substitute() const
+// A persistent fault also hits the other occurrences. Their error handling can repair or excuse the
+// loss of this one, so the cell is repeated with a fault that spares them. Empty if there is no
+// need.
+OperationFaults::AttemptLimit ErrorPathTester::narrower_fault(TestedSystem const& system) const
 {
-    for (auto const& [key, usage] : faults_.usage())
-        if (usage.order > healthy_operations_ && has_effect(usage.kind()) &&
-            faults_.successes().of(key).total != 0 &&
-            !ErrorPathCell{key.first, key.second}.matches_any(spec_->accepted))
-            return key.second;
-    return {};
-}
-
-// A persistent fault also hits the other occurrences. If one of those makes the input fail, that
-// would excuse the loss of this one.
-bool ErrorPathTester::needs_narrow_fault(TestedSystem const& system) const
-{
+    constexpr std::uint64_t usual_attempts = 5;
     ErrorPathCell const& cell = cells_[current_];
-    return scope_ == OperationFaults::Scope::all && is_persistent(cell.fault) &&
-           audit_.per_step(key_of(cell)) > 1 && audit_.excused_inputs(system, rounds_.steps()) != 0;
+    if (attempt_limit_ || !is_persistent(cell.fault) || audit_.per_step(key_of(cell)) <= 1)
+        return {};
+    if (has_hit_others_)
+        return max_fault_attempts;
+    if (audit_.has_distinct_requests(key_of(cell)) || cell.attempts == 1 ||
+        (cell.reaction != ErrorPathCell::Reaction::exited &&
+         audit_.excused_inputs(system, rounds_.steps()) == 0))
+        return {};
+    // All occurrences are identical, so the fault must end before the attempt that was decisive.
+    return cell.reaction == ErrorPathCell::Reaction::gave_up
+               ? std::max<std::uint64_t>(cell.attempts / inputs_per_fault, 2) - 1
+               : std::min(cell.attempts - 1, usual_attempts);
 }
 
 void ErrorPathTester::judge_shortfalls(TestedSystem const& system, Shortfalls found)
 {
     ErrorPathCell& cell = cells_[current_];
     Shortfalls const first = std::exchange(suspected_, {});
-    std::string const substitute = found.empty() ? "" : find_substitute();
+    std::string const substitute =
+        found.empty()
+            ? ""
+            : find_substitute_write(faults_, healthy_operations_,
+                                    audit_.excused_inputs(system, rounds_.steps()), *spec_);
     if (!substitute.empty()) {
         cell.doubt = fmt::format("{}, and `{}` happened instead; if that stores a dead letter, "
                                  "declare it as a flow's \"deadLetter\"",
@@ -221,9 +238,8 @@ void ErrorPathTester::judge_shortfalls(TestedSystem const& system, Shortfalls fo
                faults_.successes().of(key_of(cell)).total == 0 &&
                audit_.excused_inputs(system, rounds_.steps()) != 0) {
         cell.doubt = "it gave up on this part of its error handling, which no check observes";
-    } else if (needs_narrow_fault(system)) {
-        scope_ = audit_.has_distinct_requests(key_of(cell)) ? OperationFaults::Scope::identical
-                                                            : OperationFaults::Scope::none;
+    } else if (auto const limit = narrower_fault(system)) {
+        attempt_limit_ = limit;
         faults_.close_silenced(system.context, sim::Instant::never());
         return repeat_cell(system);
     }

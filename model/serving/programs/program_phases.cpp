@@ -273,8 +273,10 @@ void ProgramPhases::apply(ProgramContext const& context, ExternalInput const& in
     if (found == instances_.end() || !found->second.was_started())
         return;
     ProgramInstance& instance = found->second;
-    if (input.kind == ExternalInput::Kind::program_exit)
+    if (input.kind == ExternalInput::Kind::program_exit) {
+        operation_faults().successes().abort_transaction(input.client);
         return on_exit(context, instance, input.status);
+    }
     if (input.kind != ExternalInput::Kind::listening)
         return instance.on_line(context, input);
     if (!instance.is_service())
