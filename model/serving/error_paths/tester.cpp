@@ -88,7 +88,7 @@ ErrorPathTester::ErrorPathTester(Scenario const& scenario)
       has_failover_(scenario.cluster.brokers.initial_count() > 1),
       stage_(spec_->is_enabled ? Stage::start : Stage::disabled),
       faults_(spec_->is_enabled &&
-              scenario.external->program_rules >= ProgramRules::with_error_paths)
+              scenario.external->program_rules >= ProgramRules::with_operation_counts)
 {
 }
 
