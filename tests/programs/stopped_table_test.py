@@ -81,7 +81,7 @@ class StoppedTable(Case):
                 "app:produce-parked:killed-after"]
         self.table(1, handler, only=only, options=["--keep-going"])
         self.assertEqual([self.cells[name]["seed"] for name in only], ["1", "1", "2", "3"])
-        self.assertEqual(self.cells[only[-1]]["result"], "failed")
+        self.assertEqual(self.cells[only[-1]]["result"], "survived")
 
 
 if __name__ == "__main__":

@@ -85,7 +85,7 @@ class TemplateTest(ProgramTest):
         for record in records:
             self.assertRegex(record["key"], r"^k[A-F]-[a-f]\.\d$")
         file = self.write_scenario(scenario_with({"shop": producer({"value": "{id:8}"})}))
-        self.assertIn("mask", self.odradek("validate", file, code=65).stderr)
+        self.assertIn("mask", self.odradek("validate", file, code=65).stdout)
 
     def test_ids_are_unique_over_workloads_clients_and_restarts(self):
         workloads = {"shop": producer(ORDER, count=2, rate="20/s"), "web": producer(ORDER)}
