@@ -4,6 +4,7 @@
 // {number}           the record's number; {number:8}: with zeros in front, at least eight digits
 // {key}              the record's key; nothing without one
 // {id}               a number that is unique in the run; only in a producer's `template`
+// {id:AA-0000}       that number in a fixed form: 0 is a digit, and a or A a letter up to f
 // {uuid}             a UUID that is derived from {id}
 // {captured:NAME}    a value from an earlier HTTP response; {captured:NAME:number} is numeric
 // {sender}           who sends it

@@ -86,7 +86,8 @@ struct Launch {
     bool is_unprivileged{false};
     bool has_input{false};  // Its standard input is a connection instead of /dev/null.
     std::string host_name{"localhost"};
-    // The program finds these absolute paths, and everything in them, below `image_root`.
+    // The program finds these absolute paths, and everything in them, below `image_root`. After a
+    // final slash, the names that the host has are exempt.
     std::vector<std::string> image_paths{};
     std::string image_root{};
 };
