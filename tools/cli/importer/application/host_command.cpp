@@ -26,9 +26,10 @@ std::optional<std::string_view> find_build_step(std::string_view command)
         R"(|(?:npm|pnpm|yarn)\s+(?:ci|install|(?:run\s+)?build\S*))"
         R"(|(?:pip3?|poetry|bundle)\s+install|uv\s+sync)(?:[\s;&|)]|$))");
     static Pattern const tool(
-        R"re((?:^|[;&|(`\n]|sh\s+-\w*c\s ["']?) (?:(?:\w+=(?:"[^"]*"|'[^']*'|\S)*|-\S*|\S*(?:entrypoint|wait))re"
-        R"re(\S*(?:\s[^;&|]*\s--)?|exec|env|time|nice|sudo|then|else|do|npx|npm|yarn|pnpm|sh|bash)re"
-        R"re(|(?:poetry|uv|pipenv|pdm)\s+run)\s+)*(?:\S*/)?)re"
+        R"re((?:^|[;&|(`\n]|sh\s+-\w*c\s ["']?) (?:(?:\w+=(?:"[^"]*"|'[^']*'|\S)*)re"
+        R"re(|-\S*|\S*(?:entrypoint|wait)\S*(?:\s[^;&|]*\s--)?|exec|env|time|nice|sudo)re"
+        R"re(|then|else|do|npx|npm|yarn|pnpm|sh|bash|(?:poetry|uv|pipenv|pdm)\s+run))re"
+        R"re(\s+)*(?:\S*/)?)re"
         R"re((mvnw?|gradlew?|sbt|tsc|make|CompileDaemon|air|reflex)(?:[\s;&|)]|$))re");
     for (Pattern const* const pattern : {&step, &tool})
         if (auto const found = pattern->find(command))

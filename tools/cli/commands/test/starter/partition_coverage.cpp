@@ -29,7 +29,8 @@ std::size_t flow_partition_count(ProbedStore const& store, std::vector<ProposedF
 std::string with_varied_values(std::string_view text, FieldValues const& keys, bool only_ids)
 {
     static importer::Pattern const field(
-        R"re((?s)^(.*?(\w*)(?:" : "|" : |=|/))((?:[\w@.\x80-\xff-]|\x20\b|\{id[:\w.-]*\}|\{uuid\})+))re");
+        R"re((?s)^(.*?(\w*)(?:" : "|" : |=|/)))re"
+        R"re(((?:[\w@.\x80-\xff-]|\x20\b|\{id[:\w.-]*\}|\{uuid\})+))re");
     std::string result;
     while (auto const found = field.consume(text)) {
         std::string const value{(*found)[3]};
