@@ -130,6 +130,7 @@ std::vector<DescribedConfig> describe_overrides(ServerConfigs const& server, Sco
         if (!synonym.empty()) {
             config.synonyms = synonyms_of(server, synonym);
             config.value = inherited_value(server, synonym);
+            print_as_java_double(&key, config.value);
         } else if (is_group && config.value) {
             config.synonyms = {{ConfigSource::built_in, config.name, *config.value}};
         }
@@ -139,7 +140,6 @@ std::vector<DescribedConfig> describe_overrides(ServerConfigs const& server, Sco
                                                              config.name, found->second});
             config.value = found->second;
         }
-        print_as_java_double(&key, config.value);
         configs.push_back(redacted_config(&key, std::move(config)));
     }
     return configs;
