@@ -11,6 +11,7 @@ import sys
 import time
 import unittest
 from contextlib import closing
+from typing import Any
 from unittest import mock
 
 from existing_suite_test import HERE, SUITE, TOPIC_DENIED, SuiteCase, free_ports, metadata
@@ -83,7 +84,7 @@ class Values(ProjectCase):
         reference = {JAAS: MODULE % "${APP_PASSWORD}"}
         properties = "/mnt/shared/config/server.properties"
         # The service's fields and variables, the project's files and sections, and the options.
-        routes = {
+        routes: dict[str, tuple[Any, ...]] = {
             "shell": ({}, reference, {}, {}, []),
             "--var": ({}, {JAAS: MODULE % "${A}"}, {}, {}, ["--var", "A=@"]),
             ".env": ({}, {JAAS: MODULE % "$B"}, {".env": "B='@'"}, {}, []),
@@ -130,8 +131,8 @@ class Values(ProjectCase):
         port, = free_ports(1)
         file = self.project({"kafka": broker("kafka", port, KAFKA_NUM_PARTITIONS="${COUNT}") |
                              {"profiles": ["log"]}})
-        for options, advice in ([], "--profile"), (["--profile=log"], "--var: COUNT"):
-            refused = self.wrap(file, *options)
+        for profile, advice in ("other", "--profile"), ("log", "--var: COUNT"):
+            refused = self.wrap(file, "--profile", profile)
             self.assertEqual(refused.returncode, 65)
             self.assertIn(advice, refused.stderr)
             self.assertNotIn("--from", refused.stderr)
