@@ -6,11 +6,12 @@ import json
 import os
 import random
 import re
+import select
 import socket
 import sys
-import time
 import unittest
 from contextlib import closing
+from pathlib import Path
 from typing import Any
 from unittest import mock
 
@@ -279,13 +280,14 @@ class Clusters(ProjectCase):
         first, second = free_ports(2)
         file = self.project({"a": broker("a", first), "Other_1": broker("b", second)})
         with self.serve(file) as server:
+            pid = server.process.pid
+            child = os.pidfd_open(int(Path(f"/proc/{pid}/task/{pid}/children").read_text()))
+            self.addCleanup(os.close, child)
             server.process.kill()
-            result = server.ready["otherClusters"]["Other_1"]["runFolder"] + "/result.json"
-            self.assertIn("/serve-other-1/", result)
-            for _ in range(1200):
-                if os.path.exists(result):
-                    break
-                time.sleep(0.1)
+            self.assertEqual(select.select([child], [], [], 120)[0], [child])
+            folder = Path(server.ready["otherClusters"]["Other_1"]["runFolder"])
+            self.assertIn("serve-other-1", folder.parts)
+            self.assertTrue((folder / "result.json").exists())
             self.assertRaises(ConnectionRefusedError, brokers_at, second)
 
 
