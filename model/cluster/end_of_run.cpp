@@ -3,12 +3,12 @@
 #include <utility>
 
 #include "model/base/switches/hits.h"
-#include "model/cluster/faults/fault_periods.h"
 #include "model/cluster/figures/metrics.h"
 #include "model/cluster/findings/balance.h"
 #include "model/cluster/outcome/accounts.h"
 #include "model/cluster/outcome/continued_run.h"
 #include "model/cluster/outcome/deciding_settings.h"
+#include "model/cluster/outcome/excuses.h"
 #include "model/cluster/outcome/expectations.h"
 #include "model/cluster/outcome/machine_results.h"
 #include "model/cluster/outcome/network_results.h"
@@ -51,38 +51,6 @@ static void add_step_work(TimelineState const& steps, Operator const& operators,
         if (steps.processes[node].stopping && cluster.engine.running(node))
             work.push_back({PendingWork::Kind::background, cluster.name(node),
                             cluster.name(node) + " is shutting down", shutdown_timeout});
-}
-
-static std::vector<Deed> steps_affecting_programs(Cluster const& cluster)
-{
-    ExternalResult external;
-    std::vector<Notice> unused;
-    cluster.gateway().describe(external, unused);
-    auto const is_used = [&](std::string const& topic) {
-        return external.usage.named_topics.contains(topic);
-    };
-    std::set<std::string> topics = external.usage.named_topics;
-    topics.merge(external.usage.written_topics);
-    for (Workload const& workload : cluster.scenario().workloads)
-        for (std::string const& topic : declared_outputs(workload))
-            topics.insert(topic);
-    auto const is_unrelated_client = [&](SelectorTerm const& term) {
-        auto const& workloads = cluster.scenario().workloads;
-        auto const owner = std::ranges::find(workloads, term.name, &Workload::name);
-        return term.kind == SelectorKind::client && owner != workloads.end() &&
-               !std::holds_alternative<ExternalWorkload>(owner->is) &&
-               !external.usage.groups.contains(group_of(*owner)) &&
-               std::ranges::none_of(declared_outputs(*owner), is_used);
-    };
-    std::vector<Deed> steps = cluster.deeds();
-    std::erase_if(steps, [&](Deed const& step) {
-        auto const* const deletion = std::get_if<DeleteTopicDetails>(&step.action.with);
-        if (deletion != nullptr)
-            return !topics.contains(deletion->topic);
-        return !step.action.target.empty() &&
-               std::ranges::all_of(step.action.target.terms, is_unrelated_client);
-    });
-    return steps;
 }
 
 // A final state such as `reassignments-complete` applies to a step that was added during the run.
@@ -244,8 +212,12 @@ void Cluster::finish(check::ClusterEnd const& end)
             monitor->finish(end, cluster, judges());
         if (gateway_) {
             gateway_->check_end(end, names_, judges().verdicts());
+            ExternalResult external;
+            std::vector<Notice> unused;
+            gateway_->describe(external, unused);
             result_.accounts = gateway_->accounts(
-                FaultPeriods(steps_affecting_programs(*this), heal_time_), names_);
+                fault_periods_of_programs(*scenario_, deeds(), heal_time_, &external.usage),
+                names_);
         }
     }
     collect_results(end);

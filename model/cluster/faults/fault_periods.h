@@ -4,16 +4,12 @@
 #include <utility>
 #include <vector>
 
-#include "model/cluster/deed.h"
+#include "sim/time.h"
 
 namespace odradek::kafka {
 
 class FaultPeriods {
 public:
-    FaultPeriods() = default;
-    // All faults, whatever they affect. This is for programs, whose dependencies are unknown.
-    FaultPeriods(std::vector<Deed> const& applied, sim::Instant heal_time);
-
     // Adds a fault, and the time to recover from it.
     void add(sim::Instant begin, sim::Instant end);
 

@@ -2,14 +2,15 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <optional>
 #include <string>
 
 #include "model/base/protocol/remote_log_metadata.h"
 #include "model/base/protocol/share_state.h"
 #include "model/base/protocol/transaction_state.h"
-#include "model/cluster/faults/fault_periods.h"
 #include "model/cluster/outcome/control_run.h"
 #include "model/cluster/outcome/results.h"
+#include "model/scenario/named_subject.h"
 #include "model/scenario/verbs.h"
 
 namespace odradek::kafka {
@@ -92,6 +93,23 @@ public:
         }
     }
 
+    // All programs and services together, with the workloads that share their groups or feed them.
+    WorkloadDependencies(Scenario const& scenario, ProgramUsage const& usage)
+        : topics_(usage.named_topics), needs_all_brokers_(true)
+    {
+        topics_.insert(usage.written_topics.begin(), usage.written_topics.end());
+        for (Workload const& other : scenario.workloads) {
+            bool is_needed = std::holds_alternative<ExternalWorkload>(other.is) ||
+                             usage.groups.contains(group_of(other));
+            for (std::string const& topic : declared_outputs(other)) {
+                topics_.insert(topic);
+                is_needed |= usage.named_topics.contains(topic);
+            }
+            if (is_needed)
+                workloads_.insert(other.name);
+        }
+    }
+
     void add_all_brokers() { needs_all_brokers_ = true; }
 
     bool are_affected_by(Action const& action) const
@@ -160,19 +178,25 @@ bool repairs_fault(Action const& repair, Action const& fault)
             (fault.verb == Verb::pause && repair.verb == Verb::resume));
 }
 
-sim::Instant end_of_fault(Deed const& step, ExcuseInputs const& run)
+bool drops_messages(Action const& action)
+{
+    return action.verb == Verb::drop_request || action.verb == Verb::drop_response;
+}
+
+sim::Instant end_of_fault(Deed const& step, std::vector<Deed> const& applied,
+                          sim::Instant heal_time)
 {
     if (step.undone || step.completed)
         return step.undone ? *step.undone : *step.completed;
-    for (Deed const& later : run.applied)
+    for (Deed const& later : applied)
         if (later.at > step.at && repairs_fault(later.action, step.action))
             return later.at;
     VerbRow const& row = verb_row(step.action.verb);
-    if (row.ends_by_itself())
-        return run.heal_time;
+    if (row.ends_by_itself() || drops_messages(step.action))  // A drop waits for its request.
+        return heal_time;
     if (!row.has(VerbRow::fault))
         return sim::Instant::never();  // Healing does not undo an operator's step.
-    return row.has(VerbRow::persists) || step.action.lasts ? run.heal_time : step.at;
+    return row.has(VerbRow::persists) || step.action.lasts ? heal_time : step.at;
 }
 
 using PeriodsByEffect = std::map<FaultEffect, FaultPeriods>;
@@ -198,8 +222,7 @@ void add_fault_effects(Deed const& step, sim::Instant end, PeriodsByEffect& peri
 bool can_make_work_fail(Deed const& step)
 {
     // Dropped requests and responses apply only to external clients.
-    return is_disturbance(step.action) && step.action.verb != Verb::drop_request &&
-           step.action.verb != Verb::drop_response;
+    return is_disturbance(step.action) && !drops_messages(step.action);
 }
 
 PeriodsByEffect fault_periods_of(Workload const& workload, ExcuseInputs const& run)
@@ -214,7 +237,7 @@ PeriodsByEffect fault_periods_of(Workload const& workload, ExcuseInputs const& r
     for (Deed const& step : run.applied) {
         if (!can_make_work_fail(step) || !at_start.are_affected_by(step.action))
             continue;
-        sim::Instant const end = end_of_fault(step, run);
+        sim::Instant const end = end_of_fault(step, run.applied, run.heal_time);
         if (dependencies.are_affected_by(step.action))
             add_fault_effects(step, end, periods);
         else if (step.at <= start + bootstrap_time && end >= start)
@@ -307,6 +330,20 @@ private:
 std::function<check::Excuse(check::Attempt const&)> excuses_of(ExcuseInputs const& run)
 {
     return ExcuseFinder(run);
+}
+
+FaultPeriods fault_periods_of_programs(Scenario const& scenario, std::vector<Deed> const& applied,
+                                       sim::Instant heal_time, ProgramUsage const* usage)
+{
+    std::optional<WorkloadDependencies> dependencies;
+    if (usage != nullptr)
+        dependencies.emplace(scenario, *usage);
+    FaultPeriods periods;
+    for (Deed const& step : applied)
+        if (is_disturbance(step.action) &&
+            (!dependencies || dependencies->are_affected_by(step.action)))
+            periods.add(step.at, end_of_fault(step, applied, heal_time));
+    return periods;
 }
 
 }  // namespace odradek::kafka

@@ -1,6 +1,5 @@
-// Decides whether a fault or a bound excuses a failure of a simulated workload. A fault does so
-// only if it affects something that the workload depends on, at that time, and can cause that
-// error.
+// Decides whether a fault or a bound excuses a failure of a workload. A fault does so only if it
+// affects something that the workload depends on, at that time, and can cause that error.
 #pragma once
 
 #include <functional>
@@ -11,9 +10,12 @@
 #include "model/base/process/names.h"
 #include "model/check/records/attempt.h"
 #include "model/cluster/deed.h"
+#include "model/cluster/faults/fault_periods.h"
 #include "model/scenario/scenario.h"
 
 namespace odradek::kafka {
+
+struct ProgramUsage;
 
 struct ExcuseInputs {
     Scenario const& scenario;
@@ -25,5 +27,10 @@ struct ExcuseInputs {
 
 // For ClusterEnd::excuse_of. The function keeps the references in `run`.
 std::function<check::Excuse(check::Attempt const&)> excuses_of(ExcuseInputs const& run);
+
+// A program's errors have no known cause, so every effect of a fault counts. Without `usage`, the
+// programs depend on everything.
+FaultPeriods fault_periods_of_programs(Scenario const& scenario, std::vector<Deed> const& applied,
+                                       sim::Instant heal_time, ProgramUsage const* usage = nullptr);
 
 }  // namespace odradek::kafka

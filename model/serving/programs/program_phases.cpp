@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "model/base/catalog/law_table.h"
+#include "model/cluster/outcome/excuses.h"
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/situation.h"
 #include "model/scenario/verbs.h"
@@ -115,8 +116,8 @@ void ProgramPhases::advance(ProgramContext const& context)
         for (HttpCaller& caller : callers_)
             caller.stop();
         context.observer.on_drain(context.about({}));
-        recovery_.on_drain(context,
-                           error_paths_.with_own_faults({cluster.deeds(), cluster.heal_time()}));
+        recovery_.on_drain(context, error_paths_.with_own_faults(fault_periods_of_programs(
+                                        cluster.scenario(), cluster.deeds(), cluster.heal_time())));
         follow_processes(context);
         drain_end_ = context.wake_after(cluster.scenario().application.drain);
         next_drain_check_ = context.wake_after(drain_check_interval);
@@ -300,7 +301,8 @@ bool ProgramPhases::is_starting_during_outage(ProgramContext const& context,
         return affects_only_processes_of(step.action, instance.workload_name()) &&
                (step.action.verb != Verb::pause || step.at < start);
     });
-    FaultPeriods const outages = error_paths_.with_own_faults({steps, context.cluster.heal_time()});
+    FaultPeriods const outages = error_paths_.with_own_faults(
+        fault_periods_of_programs(context.cluster.scenario(), steps, context.cluster.heal_time()));
     bool const has_worked = instance.has_worked(context) ||
                             std::ranges::any_of(callers_, [&](HttpCaller const& caller) {
                                 return caller.was_served_by(instance.name(), start);
