@@ -36,11 +36,13 @@ from agreement import (
 from agreement_record import FIRST_HARD_NUMBER, UNFINISHED, pool_name, read_lines, stored_selection
 from generator import generate, is_unsafe
 from hard_generator import generate_hard
+from harm_generator import FIRST_HARM_NUMBER, generate_harm
 from kinds_generator import FIRST_KIND_NUMBER, generate_with_kind
 from selection import branches_of, select
 
 RELEASES = {"4.4": "4.4.0", "3.9": "3.9.1"}
 TIMEOUT = 3600  # Seconds. A busy machine slows a run in virtual time, but does not change it.
+FINDING_KEYS = ("result", "kind", "name", "real", "lowest", "highest", "seeds")
 SELECTION_END = "40s"  # Ten seconds into the settle phase. Later events are mostly retries.
 
 
@@ -76,10 +78,16 @@ def compare(report: dict[str, Any]) -> dict[str, Any]:
         "differences": deciding,
         "other": other,
         "longestDelayNs": longest_delays(report),
+        "findings": [
+            {key: one[key] for key in FINDING_KEYS if key in one}
+            for one in report.get("confirmation", {}).get("findings", [])
+        ],
     }
 
 
 def scenario_of(number: int) -> dict[str, Any]:
+    if number >= FIRST_HARM_NUMBER:
+        return generate_harm(number)
     if number >= FIRST_KIND_NUMBER:
         return generate_with_kind(number)
     return generate(number) if number < FIRST_HARD_NUMBER else generate_hard(number)
