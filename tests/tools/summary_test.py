@@ -1,6 +1,7 @@
 """The default summary of `run` fits one screen and keeps the facts that affect the verdict."""
 
 import json
+import random
 import re
 import shlex
 
@@ -127,6 +128,31 @@ class Summary(Case):
         for name in "protocol-differs", "records-rejected", "server-halted", "nothing-acknowledged":
             self.assertIn(unwrapped(first[name]), text)
         self.assertRegex(text, r"\d+ more notices not shown.* \d+ more rows not shown")
+
+    def test_harmless_findings_do_not_displace_the_delay_behind_a_backlog(self) -> None:
+        for seed in range(8):
+            draw = random.Random(seed)
+            group = {"type": "consumer-group", "topics": ["t"], "members": 2}
+            earliest = {"auto.offset.reset": "earliest"}
+            others = {f"g{n}": group | {"group": f"g{n}",
+                                        "config": earliest | {"session.timeout.ms": 6000}}
+                      for n in range(draw.randint(1, 3))}
+            arguments = scenario({
+                "run": {"kafka": "4.4", "duration": "60s", "seed": seed},
+                "workloads": {"p": {"type": "producer", "topic": "t", "rate": "10/s"},
+                              "slow": group | {"group": "slow", "config": earliest},
+                              "jobs": {"type": "share-group", "group": "jobs", "topics": ["t"]},
+                              **others},
+                "timeline": [
+                    {"at": f"{draw.randint(8, 12)}s", "do": "rolling-restart"},
+                    *({"at": f"{draw.randint(13, 19)}s", "do": "kill-client", "for": "1s",
+                       "target": f"client:{name}"} for name in others),
+                    {"at": f"{draw.randint(20, 25)}s", "do": "kill-client", "for": "1s",
+                     "target": "client:slow"}]})
+            with self.subTest(seed):
+                text = unwrapped(self.summary(0, *arguments))
+                self.assertIn("harm backlog", text)
+                self.assertRegex(text, r"Group slow processed records of \S+ up to \S+ s late")
 
     def test_color_does_not_change_the_text(self) -> None:
         colored = self.exits(1, "run", "first-failure", "--color", "always").stdout

@@ -220,11 +220,17 @@ std::vector<ScreenEntry> delay_entries(kafka::RunResult const& result, std::stri
     shown.resize(std::min(shown.size(), max_entries));
     std::vector<ScreenEntry> entries;
     entries.reserve(max_entries);
+    // The longest delay is the only explanation of these findings; see relevance_of_finding().
+    bool const is_harm = std::ranges::any_of(result.balance, [](kafka::Finding const& finding) {
+        return !finding.is_harmless() && (finding.kind == kafka::FindingKind::backlog ||
+                                          finding.kind == kafka::FindingKind::blocked_writes);
+    });
     for (ChosenDelay const& entry : shown)
-        entries.push_back({delay_lines(entry, prefix, summary_parts) + other_topics_line(entry),
-                           important_if(entries.empty()),
-                           fmt::format("delay of {} ({})", entry.workload->name,
-                                       rounded_duration(entry.delay->total().ns))});
+        entries.push_back(
+            {delay_lines(entry, prefix, summary_parts) + other_topics_line(entry),
+             is_harm && entries.empty() ? Relevance::harm : important_if(entries.empty()),
+             fmt::format("delay of {} ({})", entry.workload->name,
+                         rounded_duration(entry.delay->total().ns))});
     if (!result.delays)
         return entries;
     std::vector<WaitKind> kinds;
