@@ -232,6 +232,7 @@ std::vector<Ban> const& bans()
          all,
          {"tools/cli/serving/transport/event_loop.cpp",  // It paces a served cluster in real time.
           "tools/cli/programs/services/mongodb_client",  // A program, which has virtual time.
+          "tools/cli/commands/serve/wrapped_suite.cpp",  // It waits for a real command's teardown.
           "tools/cli/importer/live/record_rates.cpp"},   // It samples a real cluster.
          "nothing waits for wall time; arm a timer in virtual time"},
         {{"float", "double"},

@@ -7,8 +7,6 @@
 #include <string>
 #include <vector>
 
-#include <sys/types.h>
-
 #include "sim/storage/posix_directory.h"
 #include "tools/cli/commands/serve/served_scenario.h"
 #include "tools/cli/host/exit_code.h"
@@ -23,7 +21,7 @@ public:
 
     struct Child {
         std::string name;
-        pid_t process{-1};
+        int process{-1};  // Its ID.
         sim::Descriptor input{};
         sim::Descriptor output{};
         std::string addresses{};  // As JSON.
