@@ -26,6 +26,18 @@ class Usage(Case):
             ungrouped = text.split("\nOther options:\n")[1]
             self.assertEqual(ungrouped.split("\n\n")[0].count("  -"), 1, ungrouped)  # --help
 
+    def test_main_commands_end_their_help_with_examples_and_exit_codes(self):
+        for verb in ("new run assess sweep explore test serve ctl explain shrink replay diff tune "
+                     "risk museum check").split():
+            with self.subTest(verb):
+                text = self.exits(0, "help", verb).stdout
+                options, examples = text.split("\nExamples:\n")
+                self.assertIn("Exit codes", examples)
+                commands = re.findall(rf"(?m)^  odradek {verb}\b(.*?)(?: -- .*)?$", examples)
+                self.assertTrue(commands)
+                for option in re.findall(r" (--[a-z-]+)", "".join(commands)):
+                    self.assertRegex(options, rf"{option}\b")
+
     def test_help_fits_eighty_columns_and_names_every_option(self):
         for verb in ("run", "validate", "configs", "kafka-topics", "completions", "schema"):
             done = self.exits(0, verb, "--help")

@@ -357,6 +357,16 @@ void assess_options(Options& options, AssessArguments& a)
 
 namespace odradek::cli {
 
-Subcommand assess_verb() { return {assess::assess_options, assess::assess_command}; }
+Subcommand assess_verb()
+{
+    return {assess::assess_options, assess::assess_command,
+            "Examples:\n"
+            "  odradek assess checkout --only broker-crash,leader-cut-off\n"
+            "  odradek assess --from server.properties --from application.yml\n"
+            "  odradek assess cluster.json --report junit=assess.xml\n"
+            "\n"
+            "Exit codes: 0 passed; 1 a row failed; 2 a row is in doubt, or the assessment is\n"
+            "incomplete; otherwise as for `run`.\n"};
+}
 
 }  // namespace odradek::cli

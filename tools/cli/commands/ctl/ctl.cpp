@@ -130,6 +130,17 @@ void ctl_options(Options& options, CtlArguments& a)
 
 }  // namespace
 
-Subcommand ctl_verb() { return {ctl_options, control_server}; }
+Subcommand ctl_verb()
+{
+    return {ctl_options, control_server,
+            "Examples:\n"
+            "  odradek ctl crash leader:orders-0 --for 10s\n"
+            "  odradek ctl wait healthy\n"
+            "  odradek ctl stop\n"
+            "\n"
+            "Exit codes: 0 done; 1 a wait was not met, or a step had no effect; 2 a step is\n"
+            "still in progress; 65 invalid request; 74 no response. `verdict` and `stop` exit\n"
+            "as `run` does.\n"};
+}
 
 }  // namespace odradek::cli

@@ -509,6 +509,14 @@ static void explain_options(Options& options, ExplainArguments& a)
     options.color(a);
 }
 
-Verb explain_verb() { return {explain_options, explain}; }
+Verb explain_verb()
+{
+    return {explain_options, explain,
+            "Examples:\n"
+            "  odradek explain first-failure\n"
+            "  odradek explain out/first-failure/latest\n"
+            "\n"
+            "Exit codes: 0 explained, also if the run failed; errors as for `run`.\n"};
+}
 
 }  // namespace odradek::cli

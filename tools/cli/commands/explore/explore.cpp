@@ -231,6 +231,15 @@ void explore_options(Options& options, ExploreArguments& a)
 
 namespace odradek::cli {
 
-Subcommand explore_verb() { return {explore::explore_options, explore::explore_command}; }
+Subcommand explore_verb()
+{
+    return {explore::explore_options, explore::explore_command,
+            "Examples:\n"
+            "  odradek explore first-failure --faults 2 --kinds crash,replication-cut\n"
+            "  odradek explore cluster.json --faults 1 --outage 15s\n"
+            "\n"
+            "Exit codes: 0 the complete search found no failure; 1 a failure is confirmed;\n"
+            "2 the search has a gap; otherwise as for `run`.\n"};
+}
 
 }  // namespace odradek::cli

@@ -36,6 +36,16 @@ void new_options(Options& options, NewArguments& a)
 
 }  // namespace
 
-Subcommand new_verb() { return {new_options, write_new}; }
+Subcommand new_verb()
+{
+    return {new_options, write_new,
+            "Examples:\n"
+            "  odradek new --brokers 5 --racks 3 --topics 40x12 --rf 3 > mine.json\n"
+            "  odradek new --from topics.txt --from server.properties > mine.json\n"
+            "  odradek new --bootstrap-server localhost:9092 > mine.json\n"
+            "\n"
+            "Exit codes: 0 written, possibly with warnings; 64 usage error; 65 invalid input;\n"
+            "74 a file or the cluster cannot be read.\n"};
+}
 
 }  // namespace odradek::cli

@@ -215,6 +215,14 @@ static void risk_options(Options& options, RiskArguments& a)
     options.color(a);
 }
 
-Subcommand risk_verb() { return {risk_options, risk}; }
+Subcommand risk_verb()
+{
+    return {risk_options, risk,
+            "Examples:\n"
+            "  odradek risk first-failure --seeds 10 --try min.insync.replicas=1,2\n"
+            "\n"
+            "Exit codes: 0 estimated, whatever the risk; 2 some runs did not finish; errors\n"
+            "as for `run`.\n"};
+}
 
 }  // namespace odradek::cli

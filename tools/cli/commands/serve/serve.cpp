@@ -295,6 +295,15 @@ ExitCode serve_cluster(ServeArguments const& given)
 
 }  // namespace
 
-Subcommand serve_verb() { return {serve_options, serve_cluster}; }
+Subcommand serve_verb()
+{
+    return {serve_options, serve_cluster,
+            "Examples:\n"
+            "  odradek serve --port 19092\n"
+            "  odradek serve compose.yaml -- npm test\n"
+            "\n"
+            "Exit codes: 0 passed; 1 an invariant was violated, or the command failed;\n"
+            "2 inconclusive; 74 a port is in use; otherwise as for `run`.\n"};
+}
 
 }  // namespace odradek::cli

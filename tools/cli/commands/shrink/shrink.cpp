@@ -323,6 +323,13 @@ static void shrink_options(Options& options, ShrinkArguments& a)
     options.color(a);
 }
 
-Verb shrink_verb() { return {shrink_options, shrink}; }
+Verb shrink_verb()
+{
+    return {shrink_options, shrink,
+            "Examples:\n"
+            "  odradek shrink first-failure -o small.json\n"
+            "\n"
+            "Exit codes: 0 reduced; 2 the run does not fail; errors as for `run`.\n"};
+}
 
 }  // namespace odradek::cli

@@ -128,6 +128,13 @@ static void tune_options(Options& options, TuneArguments& a)
     options.color(a);
 }
 
-Subcommand tune_verb() { return {tune_options, tune}; }
+Subcommand tune_verb()
+{
+    return {tune_options, tune,
+            "Examples:\n"
+            "  odradek tune producer-perf-test --try acks=1,all\n"
+            "\n"
+            "Exit codes: 0 compared; errors as for `run`.\n"};
+}
 
 }  // namespace odradek::cli
