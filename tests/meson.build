@@ -105,6 +105,20 @@ if allocator_dep.found()
     ),
     suite: 'block_cache',
   )
+  # mimalloc hides a double free, and the system's allocator aborts. These tests end the import of
+  # invalid files with exceptions, after which g++ 12 can destroy an aggregate twice.
+  system_malloc = executable('odradek-system-malloc', link_with: main_lib,
+    dependencies: code_deps['odradek'], build_by_default: false)
+  foreach name, cases : {
+    'importer/live': ['-k', 'invalid'],
+    'importer/mutation': [],
+    'serve/existing_suite': ['-k', 'refused'],
+  }
+    test(name + '_system_malloc', python, args: [files(name + '_test.py'), cases],
+      suite: name.split('/')[0],
+      kwargs: test_defaults + {'depends': system_malloc,
+        'env': test_env + {'ODRADEK_PROGRAM': system_malloc.full_path()}})
+  endforeach
 endif
 
 find = ['sh', '-c', 'cd "$0" && find "$@" | LC_ALL=C sort']

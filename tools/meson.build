@@ -62,6 +62,7 @@ json_lines_lib = static_library('json_lines', json_lines_sources,
 # first copy of a template, so the optimized libraries come first.
 programs = {}
 program_deps = {}
+code_deps = {}
 foreach name, libs : {
   'odradek-base': [sim_lib, model_lib, cli_base_lib],
   'odradek': [sim_lib, model_lib, serving_lib, analysis_lib, api_lib, json_lines_lib, cli_lib,
@@ -79,9 +80,10 @@ foreach name, libs : {
     build_by_default: false,
   )
   # Everything but main(), which tests replace.
-  program_deps += {name: declare_dependency(link_whole: libs + commands_lib,
+  code_deps += {name: declare_dependency(link_whole: libs + commands_lib,
     link_with: [build_version_lib, gallery_lib],
-    dependencies: [allocator_dep, base_deps, is_complete ? complete_deps : []])}
+    dependencies: [base_deps, is_complete ? complete_deps : []])}
+  program_deps += {name: declare_dependency(dependencies: [allocator_dep, code_deps[name]])}
   programs += {name: executable(name,
     cpp_args: profile_args,
     link_with: main_lib,
