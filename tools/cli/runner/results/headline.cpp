@@ -131,7 +131,8 @@ std::string violation_sentence(cli::RunRecord const& record, kafka::Finding cons
         return fmt::format("The property \"{}\" is broken.", failure.name);
     for (sim::Property const& property : record.result.properties)
         if (property.name == failure.name)
-            return fmt::format("An invariant is violated: {}.", property.law);
+            return fmt::format("An invariant is violated{}: {}.",
+                               failure.is_allowed() ? ", which is allowed here" : "", property.law);
     return sentence(failure.what);
 }
 
