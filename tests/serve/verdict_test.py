@@ -32,6 +32,27 @@ class VerdictTest(VerdictCase):
             ("test#4", 4, "k\\n\ufffd")])
         self.assertRegex(violation["what"], rf"test#1\.\.3 .*acks=1.* {client.topic}-0 offset 1")
 
+    def test_a_refused_batch_that_is_not_counted_has_a_notice(self):
+        batch = record_batch([b"a"])
+        for options in ({"batch": batch[:-1] + b"x"}, {"batch": batch, "partition": 7}):
+            with self.subTest(options), Server(scenario()) as server:
+                self.assertNotEqual(Client(server).produce(**options), 0)
+                run = self.finish(server, sent=0)
+                self.assertIn("records-not-counted", named(run["notices"]))
+
+    def test_a_fetch_that_waits_for_its_minimum_size_explains_the_delay(self):
+        with Server(scenario()) as server:
+            client = Client(server)
+            self.assertEqual(client.produce(record_batch([b"first"])), 0)
+            self.assertTrue(client.fetch())
+            self.assertEqual(client.produce(record_batch([b"second"])), 0)
+            position = {"partition": 0, "fetch_offset": 1, "partition_max_bytes": 1 << 20}
+            client.call(1, "Fetch", 12, replica_id=-1, min_bytes=100_000, max_wait_ms=3000,
+                        topics=[{"topic": client.topic, "partitions": [position]}])
+            run = self.finish(server, sent=2)
+        parts = [part for one in run["delays"] for part in one["longest"]["parts"]]
+        self.assertEqual(max(parts, key=lambda part: part["ns"])["kind"], "fetch")
+
     def test_a_lost_response_is_unknown_until_a_retry_succeeds(self):
         bounds = [{"metric": "produce.records.acked", "total": {"min": 2, "max": 2}}]
         with Server(scenario(expect={"metrics": bounds})) as server:

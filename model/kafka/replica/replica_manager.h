@@ -212,6 +212,7 @@ public:
     std::size_t delayed_produces() const { return produces_.size(); }
     std::size_t delayed_fetches() const { return fetches_.waiting(); }
     std::size_t delayed_deletes() const { return deletes_.size(); }
+    FetchPurgatory const& fetch_purgatory() const { return fetches_.purgatory(); }
     FetchSessions const& sessions() const { return fetches_.sessions(); }
     std::vector<FetchManager::Untold> untold() const { return fetches_.untold(partitions_); }
 

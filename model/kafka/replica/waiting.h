@@ -43,6 +43,15 @@ public:
         Entry& entry = entries_[id.index];
         return entry.generation == id.generation ? &entry.value : nullptr;
     }
+    // Null if there is none. It scans all entries.
+    template <class Predicate>
+    T const* find_if(Predicate const& matches) const
+    {
+        for (std::uint32_t index = 0; index < entries_.size(); ++index)
+            if (matches(entries_[index].value) && std::ranges::count(free_, index) == 0)
+                return &entries_[index].value;
+        return nullptr;
+    }
     void remove(WaitId id)
     {
         --size_;

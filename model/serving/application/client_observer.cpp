@@ -69,6 +69,13 @@ void ClientObserver::on_received(Context const& context, std::any const& body)
 void ClientObserver::identify(Context const& context, std::string const& topic,
                               std::int32_t partition, std::int16_t acks, ClientBatch& parsed)
 {
+    if (!parsed.batch) {
+        std::string const client = context.names.client(sender(context));
+        return findings_.notice(
+            "records-not-counted", client,
+            fmt::format("{} sent an invalid batch ({}), which the counts of records omit", client,
+                        to_string(parsed.error)));
+    }
     produces_.identify(produce_context(context), clients_.sender(context), topic, partition, acks,
                        parsed);
     if (programs_) {

@@ -35,8 +35,7 @@ void observe_request(RequestPayload& request, ClientObserver& observer,
             ClientBatch& parsed = request.batches.emplace_back(parse_client_batch(
                 partition.records ? std::move(partition.records->data) : std::string{},
                 request.frame.version, budget));
-            if (parsed.batch)
-                observer.identify(context, name, partition.index, produce->acks, parsed);
+            observer.identify(context, name, partition.index, produce->acks, parsed);
         }
     }
 }

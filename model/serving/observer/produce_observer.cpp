@@ -314,6 +314,12 @@ void ProduceObserver::report_failed(Context const& context, Send& send)
             batch->client, *send.partition, batch, send.error,
             send.in_flight == 0 && !send.may_be_written,
             send.in_flight == 0 ? context.now - send.last_attempt_end : sim::Duration{}});
+    else if (batch)
+        context.findings.notice(
+            "records-not-counted", context.names.client(send.sender),
+            fmt::format(
+                "{} was sent to an unknown partition ({}), and the counts of records omit it",
+                check::records_text(*batch, context.names), to_string(send.error)));
 }
 
 void ProduceObserver::erase_if_final(Context const& context, Identity identity)

@@ -378,8 +378,16 @@ Reason Inspector::external_read_wait(std::uint32_t client, TopicPartition id, Of
         if (Obstacle found =
                 assignment_obstacle({ConsumerSet::Kind::external, *groups->second.begin()}, id))
             return *std::move(found);
-    return path_obstacle(node_of(client, cluster_), *leader_of(id))
-        .value_or(Reason{WaitKind::client, "the record was available, but no client fetched it"});
+    NodeId const node = node_of(client, cluster_);
+    NodeId const leader = *leader_of(id);
+    if (Obstacle found = path_obstacle(node, leader))
+        return *std::move(found);
+    if (FetchRequest const* const held =
+            broker_at(leader).replicas().fetch_purgatory().fetch_below_minimum(node))
+        return {WaitKind::fetch,
+                fmt::format("the broker held the fetch for fetch.min.bytes={}", held->min_bytes),
+                {"fetch.max.wait.ms", held->max_wait}};
+    return {WaitKind::client, "the record was available, but no client fetched it"};
 }
 
 }  // namespace odradek::kafka::delays

@@ -99,6 +99,7 @@ public:
 
     // -- For checkers, state descriptions and tests
     std::size_t waiting() const { return purgatory_.size(); }
+    FetchPurgatory const& purgatory() const { return purgatory_; }
     FetchSessions const& sessions() const { return sessions_; }
     // A partition that its session skips as idle, although reading it would yield an update. Any
     // such partition is a bug in the model.

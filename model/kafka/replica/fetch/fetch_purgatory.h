@@ -70,6 +70,14 @@ public:
         InSession in;
     };
     Waiting* find(WaitId id) { return waiting_.find(id); }
+    // A fetch of this client that waits for more than one byte, or null.
+    FetchRequest const* fetch_below_minimum(NodeId client) const
+    {
+        Waiting const* const found = waiting_.find_if([&](Waiting const& each) {
+            return each.request.client == client && each.fetch.min_bytes > 1;
+        });
+        return found != nullptr ? &found->fetch : nullptr;
+    }
     // Something changed in the partition of that slot: its log, its high watermark, its role, or it
     // is gone. Appends the requests that need wait no more.
     void check(std::uint32_t slot, PartitionTable const& partitions, FetchHold const& hold,

@@ -208,7 +208,7 @@ Relevance notice_relevance(std::string_view name)
         "not-checked", "transactions-not-checked", "retry-not-checked", "sequence-reused",
         "probable-duplicates", "acks-0-dropped", "batch-replaced", "stale-committed-offset",
         "share-groups-not-checked", "keys-not-copied", "access-denied", "acls-not-listed",
-        "feature-not-served", "limit-not-enforced"};
+        "feature-not-served", "limit-not-enforced", "records-not-counted"};
     return important_if(std::ranges::count(important, name) != 0);
 }
 
