@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "model/base/versions/version.h"
-#include "model/scenario/security.h"
+#include "model/scenario/sections/security.h"
 #include "model/scenario/terms.h"
 
 namespace odradek::kafka {

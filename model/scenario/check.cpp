@@ -9,13 +9,13 @@
 #include "model/base/config/librdkafka.h"
 #include "model/base/config/server_config.h"
 #include "model/base/text/spelling.h"
-#include "model/scenario/check_labels.h"
-#include "model/scenario/check_scaling.h"
-#include "model/scenario/check_unused_fields.h"
+#include "model/scenario/checks/check_labels.h"
+#include "model/scenario/checks/check_scaling.h"
+#include "model/scenario/checks/check_unused_fields.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/selector.h"
-#include "model/scenario/stored_data.h"
+#include "model/scenario/sections/stored_data.h"
 
 namespace odradek::kafka {
 

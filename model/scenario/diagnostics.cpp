@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "sim/trace/one_line.h"
 
 namespace odradek::kafka {

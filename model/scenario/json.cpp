@@ -11,7 +11,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 
 namespace odradek::kafka {
 

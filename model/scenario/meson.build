@@ -1,37 +1,24 @@
 sources += files(
-  'assumptions.cpp',
   'chaos_profiles.cpp',
   'check.cpp',
-  'check_extensions.cpp',
-  'check_labels.cpp',
-  'check_scaling.cpp',
-  'check_setup.cpp',
-  'check_sizes.cpp',
-  'check_unused_fields.cpp',
-  'compatibility.cpp',
   'concise.cpp',
   'decoder.cpp',
   'diagnostics.cpp',
   'extensions.cpp',
   'feature_faults.cpp',
   'json.cpp',
-  'json_text.cpp',
-  'leave_out.cpp',
   'named_subject.cpp',
-  'other_format.cpp',
-  'passwords.cpp',
   'reader.cpp',
   'scenario.cpp',
   'schema.cpp',
-  'schema_changes.cpp',
-  'schema_config.cpp',
   'selector.cpp',
-  'stored_data.cpp',
-  'types.cpp',
   'units.cpp',
-  'values.cpp',
   'verbs.cpp',
   'write.cpp',
 )
+subdir('checks')
 subdir('fields')
+subdir('input')
 subdir('properties')
+subdir('schema')
+subdir('sections')

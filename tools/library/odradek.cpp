@@ -11,7 +11,7 @@
 
 #include "model/causes/acceptance.h"
 #include "model/cluster/cluster.h"
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "model/scenario/reader.h"
 #include "sim/trace/story.h"
 #include "tools/cli/host/jobs.h"

@@ -4,7 +4,7 @@
 #include <numeric>
 #include <utility>
 
-#include "model/scenario/partitioner_choice.h"
+#include "model/scenario/sections/partitioner_choice.h"
 
 namespace odradek::kafka {
 

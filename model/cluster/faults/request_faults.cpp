@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/scenario/services.h"
+#include "model/scenario/sections/services.h"
 
 namespace odradek::kafka {
 

@@ -10,7 +10,7 @@
 #include "model/cluster/process.h"
 #include "model/kafka/machine/client_machine.h"
 #include "model/kafka/machine/machine.h"
-#include "model/scenario/stored_data.h"
+#include "model/scenario/sections/stored_data.h"
 
 namespace odradek::kafka {
 

@@ -11,7 +11,7 @@
 #include "model/cluster/process.h"
 #include "model/kafka/controller/placement.h"
 #include "model/kafka/log/stored_log.h"
-#include "model/scenario/stored_data.h"
+#include "model/scenario/sections/stored_data.h"
 #include "sim/random/words.h"
 #include "sim/wide.h"
 

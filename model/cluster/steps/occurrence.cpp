@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "model/base/observations/any.h"
-#include "model/scenario/services.h"
+#include "model/scenario/sections/services.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

@@ -11,7 +11,7 @@
 
 #include <cstdint>
 
-#include "model/scenario/machine.h"
+#include "model/scenario/sections/machine.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

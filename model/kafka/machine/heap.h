@@ -5,7 +5,7 @@
 
 #include <cstdint>
 
-#include "model/scenario/machine.h"
+#include "model/scenario/sections/machine.h"
 
 namespace odradek::kafka {
 

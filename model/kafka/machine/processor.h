@@ -7,7 +7,7 @@
 
 #include "model/kafka/machine/collector.h"
 #include "model/kafka/machine/threads.h"
-#include "model/scenario/machine.h"
+#include "model/scenario/sections/machine.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

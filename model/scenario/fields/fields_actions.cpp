@@ -6,9 +6,9 @@
 
 #include "model/base/text/spelling.h"
 #include "model/scenario/decoder.h"
-#include "model/scenario/details.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/schema.h"
+#include "model/scenario/sections/details.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/verbs.h"
 #include "model/scenario/write.h"

@@ -10,7 +10,7 @@
 #include "model/base/versions/metadata_version.h"
 #include "model/base/versions/missing_features.h"
 #include "model/scenario/decoder.h"
-#include "model/scenario/details.h"
+#include "model/scenario/sections/details.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
 

@@ -6,8 +6,8 @@
 
 #include "model/base/text/datetime.h"
 #include "model/scenario/decoder.h"
-#include "model/scenario/details.h"
 #include "model/scenario/named_subject.h"
+#include "model/scenario/sections/details.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
 

@@ -9,8 +9,8 @@
 
 #include "model/base/config/values.h"
 #include "model/scenario/decoder.h"
-#include "model/scenario/details.h"
 #include "model/scenario/fields/served_shapes.h"
+#include "model/scenario/sections/details.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
 

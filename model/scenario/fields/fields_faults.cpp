@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "model/scenario/decoder.h"
-#include "model/scenario/details.h"
+#include "model/scenario/sections/details.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
 

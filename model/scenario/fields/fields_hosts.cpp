@@ -10,7 +10,7 @@
 #include "model/base/text/spelling.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/fields/program_fields.h"
-#include "model/scenario/host_names.h"
+#include "model/scenario/sections/host_names.h"
 #include "model/scenario/write.h"
 
 namespace odradek::kafka {

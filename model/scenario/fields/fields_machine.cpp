@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "model/scenario/decoder.h"
-#include "model/scenario/machine.h"
+#include "model/scenario/sections/machine.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
 

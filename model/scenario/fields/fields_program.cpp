@@ -6,7 +6,7 @@
 
 #include "model/scenario/decoder.h"
 #include "model/scenario/fields/program_fields.h"
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "model/scenario/selector.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"

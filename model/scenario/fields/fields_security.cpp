@@ -8,9 +8,9 @@
 #include "model/base/text/ipv4_range.h"
 #include "model/base/text/spelling.h"
 #include "model/scenario/decoder.h"
-#include "model/scenario/details.h"
 #include "model/scenario/fields/served_shapes.h"
 #include "model/scenario/schema.h"
+#include "model/scenario/sections/details.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
 

@@ -10,8 +10,8 @@
 
 #include "model/base/config/values.h"
 #include "model/scenario/decoder.h"
-#include "model/scenario/details.h"
 #include "model/scenario/extensions.h"
+#include "model/scenario/sections/details.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
 

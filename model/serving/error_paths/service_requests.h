@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "model/scenario/services.h"
+#include "model/scenario/sections/services.h"
 #include "model/serving/error_paths/sql_session.h"
 
 namespace odradek::kafka::serving {

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "model/scenario/json.h"
-#include "model/scenario/schemas.h"
+#include "model/scenario/sections/schemas.h"
 
 namespace odradek::kafka::serving {
 

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "model/base/record_bytes/batch_reader.h"
-#include "model/scenario/services.h"
+#include "model/scenario/sections/services.h"
 #include "model/serving/streams/http_response.h"
 
 namespace odradek::kafka::serving {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/scenario/security.h"
+#include "model/scenario/sections/security.h"
 
 namespace odradek::kafka::serving {
 

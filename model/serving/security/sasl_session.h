@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "model/base/protocol/errors.h"
-#include "model/scenario/security.h"
+#include "model/scenario/sections/security.h"
 #include "model/serving/wire/codec/frame.h"
 
 namespace odradek::kafka::serving {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "model/base/external/input.h"
-#include "model/scenario/security.h"
+#include "model/scenario/sections/security.h"
 
 namespace odradek::kafka::serving {
 

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 
 #include "model/scenario/reader.h"
-#include "model/scenario/schemas.h"
+#include "model/scenario/sections/schemas.h"
 #include "sim/containers/shelf.h"
 #include "sim/ensure.h"
 #include "sim/storage/storage.h"

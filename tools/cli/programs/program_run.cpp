@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "model/base/text/datetime.h"
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "model/serving/formats/program_text.h"
 #include "model/serving/gateway/gateway.h"
 #include "tools/cli/host/cpu_time.h"

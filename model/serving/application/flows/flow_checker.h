@@ -11,7 +11,7 @@
 
 #include "model/base/process/message.h"
 #include "model/base/record_bytes/client_batch.h"
-#include "model/scenario/application.h"
+#include "model/scenario/sections/application.h"
 #include "model/serving/application/flows/flow_check_context.h"
 #include "model/serving/application/flows/item_stream.h"
 #include "model/serving/application/flows/program_activity.h"

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "model/check/history.h"
-#include "model/scenario/application.h"
+#include "model/scenario/sections/application.h"
 
 namespace odradek::kafka::serving {
 

@@ -6,9 +6,9 @@
 
 #include "model/analysis/history/json_cursor.h"
 #include "model/base/record_bytes/batch_writer.h"
-#include "model/scenario/application.h"
+#include "model/scenario/input/passwords.h"
 #include "model/scenario/json.h"
-#include "model/scenario/passwords.h"
+#include "model/scenario/sections/application.h"
 #include "model/serving/formats/program_text.h"
 
 namespace odradek::kafka::serving {

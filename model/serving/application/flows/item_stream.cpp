@@ -9,7 +9,7 @@
 #include "model/base/messages/produce.h"
 #include "model/base/messages/share_fetch.h"
 #include "model/base/observations/controller.h"
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "model/serving/application/flows/row_text.h"
 #include "model/serving/formats/program_text.h"
 #include "sim/trace/digest.h"

@@ -11,7 +11,7 @@
 #include "model/base/external/setup.h"
 #include "model/base/process/message.h"
 #include "model/check/replication/ledger.h"
-#include "model/scenario/application.h"
+#include "model/scenario/sections/application.h"
 #include "model/serving/application/flows/http_call.h"
 #include "model/serving/application/flows/id_location.h"
 #include "model/serving/application/flows/line_pattern.h"

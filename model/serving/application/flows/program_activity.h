@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "model/base/process/message.h"
-#include "model/scenario/application.h"
+#include "model/scenario/sections/application.h"
 #include "model/serving/application/flows/flow_item.h"
 #include "model/serving/application/flows/id_trail.h"
 #include "model/serving/observer/observer_context.h"

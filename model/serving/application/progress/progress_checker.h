@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "model/scenario/application.h"
+#include "model/scenario/sections/application.h"
 #include "model/serving/application/progress/drain_monitor.h"
 #include "model/serving/application/progress/storm_checker.h"
 #include "model/serving/application/progress/usage_notices.h"

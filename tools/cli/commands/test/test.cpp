@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "tools/cli/commands/test/error_path_runs.h"
 #include "tools/cli/commands/test/program_executor.h"
 #include "tools/cli/commands/test/scratch_cleaner.h"

@@ -14,7 +14,7 @@
 #include "model/scenario/extensions.h"
 #include "model/scenario/named_subject.h"
 #include "model/scenario/properties/condition_parts.h"
-#include "model/scenario/stored_data.h"
+#include "model/scenario/sections/stored_data.h"
 #include "model/scenario/verbs.h"
 #include "tools/cli/explore/space/features.h"
 

@@ -1,7 +1,7 @@
 // Turns the CPU, memory and heap of a deployment, and the options for rates, into machines.
 #include <algorithm>
 
-#include "model/scenario/machine.h"
+#include "model/scenario/sections/machine.h"
 #include "model/scenario/units.h"
 #include "tools/cli/importer/input/quantity.h"
 #include "tools/cli/importer/merge/precedence.h"

@@ -9,7 +9,7 @@
 
 #include "model/base/config/check_storage.h"
 #include "model/base/config/values.h"
-#include "model/scenario/machine.h"
+#include "model/scenario/sections/machine.h"
 #include "model/scenario/selector.h"
 #include "model/scenario/terms.h"
 #include "model/scenario/units.h"

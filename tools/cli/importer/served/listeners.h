@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "model/scenario/security.h"
+#include "model/scenario/sections/security.h"
 #include "tools/cli/importer/merge/ledger.h"
 #include "tools/cli/importer/served/broker_source.h"
 

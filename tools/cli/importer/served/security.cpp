@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "model/base/config/values.h"
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/importer/input/input_error.h"
 #include "tools/cli/importer/input/input_file.h"

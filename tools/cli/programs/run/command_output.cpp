@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 
 namespace odradek::cli {
 

@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/base/config/values.h"
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "model/serving/application/flows/id_location.h"
 #include "model/serving/programs/http_step.h"
 #include "tools/cli/programs/run/request_variables.h"

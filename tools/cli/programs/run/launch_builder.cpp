@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
-#include "model/scenario/host_names.h"
+#include "model/scenario/sections/host_names.h"
 #include "tools/cli/host/scratch_directory.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/importer/application/dockerfile.h"

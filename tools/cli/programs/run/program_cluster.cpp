@@ -7,7 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "model/cluster/situation.h"
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "model/serving/formats/program_text.h"
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/programs/run/start_monitor.h"

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "model/scenario/services.h"
+#include "model/scenario/sections/services.h"
 #include "tools/cli/host/path_part.h"
 
 namespace odradek::cli {

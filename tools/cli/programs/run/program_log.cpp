@@ -4,7 +4,7 @@
 #include <cerrno>
 #include <utility>
 
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "sim/storage/posix_directory.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/host/user_error.h"

@@ -4,7 +4,7 @@
 #include <csignal>
 #include <utility>
 
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "model/serving/application/flows/row_text.h"
 #include "tools/cli/programs/run/query_rows.h"
 #include "tools/cli/serving/security/passwords.h"

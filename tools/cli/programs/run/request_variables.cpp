@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/base/text/encodings.h"
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "tools/cli/importer/input/pattern.h"
 #include "tools/cli/serving/security/env_secrets.h"
 #include "tools/cli/serving/security/passwords.h"

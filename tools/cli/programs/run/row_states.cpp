@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "model/base/config/values.h"
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "model/serving/application/flows/flow_check_context.h"
 #include "model/serving/formats/program_text.h"
 #include "tools/cli/programs/run/query_rows.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "model/cluster/situation.h"
-#include "model/scenario/host_names.h"
+#include "model/scenario/sections/host_names.h"
 #include "model/serving/schemas/registry_server.h"
 
 namespace odradek::cli {

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "model/base/text/datetime.h"
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "model/serving/formats/program_text.h"
 #include "sim/trace/digest.h"
 #include "tools/cli/host/cache_directory.h"

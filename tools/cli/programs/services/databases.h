@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "model/scenario/services.h"
+#include "model/scenario/sections/services.h"
 
 namespace odradek::cli {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/scenario/services.h"
+#include "model/scenario/sections/services.h"
 
 namespace odradek::cli {
 

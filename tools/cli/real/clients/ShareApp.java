@@ -13,7 +13,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 
 // A member of a share group. It treats each record as the workload's rules say
-// (model/scenario/share_spec.h).
+// (model/scenario/sections/share_spec.h).
 final class ShareApp extends Application {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
     private static final long STOP_CHECK_NS = 20_000_000;

@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 
 #include "model/base/text/spelling.h"
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/runner/options/done_elsewhere.h"
 

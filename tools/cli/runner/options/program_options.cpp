@@ -1,6 +1,6 @@
 #include "tools/cli/runner/options/program_options.h"
 
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "tools/cli/output/values.h"
 
 namespace odradek::cli {

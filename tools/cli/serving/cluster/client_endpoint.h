@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "model/base/external/input.h"
-#include "model/scenario/security.h"
+#include "model/scenario/sections/security.h"
 
 namespace odradek::cli {
 

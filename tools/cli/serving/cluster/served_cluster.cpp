@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "sim/ensure.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "model/scenario/security.h"
+#include "model/scenario/sections/security.h"
 #include "tools/cli/serving/security/java_trust.h"
 
 namespace odradek::cli {

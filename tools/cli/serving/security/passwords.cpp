@@ -9,7 +9,7 @@
 #include <openssl/hmac.h>
 
 #include "model/base/text/encodings.h"
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "tools/cli/serving/security/env_secrets.h"
 #include "tools/cli/serving/security/openssl.h"
 

@@ -9,7 +9,7 @@
 
 #include "model/base/record_bytes/byte_reader.h"
 #include "model/base/text/encodings.h"
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "model/scenario/scenario.h"
 #include "model/serving/gateway/gateway.h"
 #include "model/serving/wire/codec/frame.h"

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "tools/cli/host/user_error.h"
 
 namespace odradek::cli {

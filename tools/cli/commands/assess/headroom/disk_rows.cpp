@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/outcome/amount_text.h"
-#include "model/scenario/stored_data.h"
+#include "model/scenario/sections/stored_data.h"
 #include "tools/cli/commands/assess/headroom/disks.h"
 #include "tools/cli/commands/assess/headroom/rows.h"
 #include "tools/cli/output/counted.h"

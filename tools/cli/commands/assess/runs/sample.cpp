@@ -8,7 +8,7 @@
 #include "model/cluster/cluster.h"
 #include "model/cluster/delays/delay_account.h"
 #include "model/scenario/extensions.h"
-#include "model/scenario/stored_data.h"
+#include "model/scenario/sections/stored_data.h"
 #include "tools/cli/commands/assess/runs/schedule.h"
 #include "tools/cli/explore/space/features.h"
 #include "tools/cli/runner/loading/more_steps.h"

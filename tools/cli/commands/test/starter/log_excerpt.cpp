@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "model/serving/formats/program_text.h"
 #include "tools/cli/importer/input/pattern.h"
 

@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "tools/cli/importer/input/pattern.h"
 
 namespace odradek::cli {

@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 #include "model/scenario/reader.h"
 #include "model/serving/formats/program_text.h"
 #include "sim/storage/posix_directory.h"

@@ -11,7 +11,7 @@
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/config/client_config.h"
 #include "model/base/protocol/internal_topics.h"
-#include "model/scenario/partitioner_choice.h"
+#include "model/scenario/sections/partitioner_choice.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/results/delays/delay_text.h"

@@ -1,4 +1,4 @@
-#include "model/scenario/assumptions.h"
+#include "model/scenario/input/assumptions.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "model/scenario/other_format.h"
+#include "model/scenario/input/other_format.h"
 
 #include <algorithm>
 

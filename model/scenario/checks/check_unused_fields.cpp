@@ -1,4 +1,4 @@
-#include "model/scenario/check_unused_fields.h"
+#include "model/scenario/checks/check_unused_fields.h"
 
 #include <algorithm>
 #include <utility>

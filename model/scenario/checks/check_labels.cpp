@@ -1,4 +1,4 @@
-#include "model/scenario/check_labels.h"
+#include "model/scenario/checks/check_labels.h"
 
 #include <algorithm>
 #include <charconv>

@@ -1,4 +1,4 @@
-#include "model/scenario/check_scaling.h"
+#include "model/scenario/checks/check_scaling.h"
 
 #include <algorithm>
 

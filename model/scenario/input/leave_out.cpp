@@ -1,4 +1,4 @@
-#include "model/scenario/leave_out.h"
+#include "model/scenario/input/leave_out.h"
 
 #include <algorithm>
 #include <optional>

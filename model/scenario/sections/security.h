@@ -65,7 +65,7 @@ inline constexpr std::array<std::string_view, 3> sasl_mechanism_names{"PLAIN", "
                                                                       "SCRAM-SHA-512"};
 
 struct UserSpec {
-    std::string password;  // A hash: see model/scenario/passwords.h.
+    std::string password;  // A hash: see model/scenario/input/passwords.h.
 
     bool operator==(UserSpec const&) const = default;
 };

@@ -1,4 +1,4 @@
-#include "model/scenario/passwords.h"
+#include "model/scenario/input/passwords.h"
 
 #include <algorithm>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "model/scenario/stored_data.h"
+#include "model/scenario/sections/stored_data.h"
 
 #include <algorithm>
 #include <utility>

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/scenario/services.h"
+#include "model/scenario/sections/services.h"
 #include "model/scenario/terms.h"
 
 namespace odradek::kafka {

@@ -1,0 +1,4 @@
+sources += files(
+  'schema_changes.cpp',
+  'schema_config.cpp',
+)

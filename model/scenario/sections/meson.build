@@ -1,0 +1,3 @@
+sources += files(
+  'stored_data.cpp',
+)
