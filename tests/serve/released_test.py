@@ -193,5 +193,42 @@ class StarterAndDelaysTest(ReleaseCase):
         self.assertEqual(*(longest_waits(run) for run in (stored, replayed)))
 
 
+class AssessmentAndErrorPathsTest(ReleaseCase):
+    release = "13a40030"
+
+    def test_an_assessment_only_gains_fields(self):
+        current = self.document([1], "assess", "checkout.json", "--only", "leader-cut-off",
+                                "--seeds", "4", "--out", "new")
+        self.assertEqual(key_paths(self.stored("assess.json")) - key_paths(current), set())
+
+    def test_a_saved_finding_still_loses_records(self):
+        run = only_run(self.document([1], "run", "findings/checkout-leader-cut-off-lost.json"))
+        self.assertGreater(run["records"]["lost"], 0)
+
+    def test_recordings_of_error_paths_replay(self):
+        self.check_replays("tested-failed", "tested-passed")
+
+    def test_a_table_of_error_paths_only_gains_fields(self):
+        if os.environ.get("ODRADEK_VIRTUAL_TIME") == "false":
+            self.skipTest("this build has no virtual time")
+        handler = ROOT / "tests/programs/fixtures/error_handler.py"
+        current = json.loads(self.call(
+            [1], "test", "billing.json", "--seed", "1", "--error-paths", "--only",
+            "app:produce-bills", "--keep-going", "--format", "json", "--env",
+            f"PYTHONPATH={ROOT / 'tests/serve'}", "--", sys.executable, "-B", "-S", handler,
+            "send('bills')"))
+        self.assertEqual(key_paths(self.stored("error-paths.json")) - key_paths(current), set())
+
+    def test_listeners_keep_their_protocols_and_share_the_users(self):
+        self.check_replays("served")
+        with Server(self.stored("listeners.json")) as server:
+            stored = self.stored("ready.json")
+            self.assertEqual(key_paths(stored) - key_paths(server.ready), set())
+            self.assertEqual(server.ready["securityByClient"], stored["securityByClient"])
+            with closing(Connection(server.ready["clients"]["app[0]"])) as connection:
+                login = log_in(connection, "app", "app-secret", SHA512)
+                self.assertEqual((login["error_code"], produce(connection)), (0, 0))
+
+
 if __name__ == "__main__":
     unittest.main()
