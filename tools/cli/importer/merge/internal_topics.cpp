@@ -129,10 +129,9 @@ void check_internal_topics(Merge& merge)
     plan.groups_work = fit_to_brokers(offsets_factor, plan);
     Config broker = plan.config_of_first_broker();
     if (!plan.groups_work)
-        merge.ledger.difference(
-            broker[offsets_factor].origin, offsets_factor,
-            "exceeds the number of brokers, so consumer groups cannot work, "
-            "and the scenario has none; if there are more brokers, use --brokers");
+        merge.ledger.difference(broker[offsets_factor].origin, offsets_factor,
+                                "exceeds the number of brokers, so consumer groups cannot work, "
+                                "and the scenario has none; lower it, or define the other brokers");
     // The validation of a scenario looks for these keys in cluster.config.
     for (InternalTopic const& internal : simulated_internal_topics()) {
         std::string const key = internal.prefix + "replication.factor";

@@ -36,6 +36,13 @@ bool changes_security(ScriptCommand const& command)
     return !command.is_message && contains_one_of(command.text(), {"kafka-acls", "SCRAM-SHA"});
 }
 
+bool writes_records(ScriptCommand const& command)
+{
+    static Pattern const producer(R"(-console-producer|-producer-perf-test|rpk\s+topic\s+produce)"
+                                  R"(|\b(?:kcat|kafkacat)\s(?:.*\s)?-P)");
+    return !command.is_message && producer.occurs_in(command.text());
+}
+
 class ProjectDivider {
 public:
     ProjectDivider(ResolvedProject const& project, ServedOptions const& options)
@@ -149,6 +156,9 @@ private:
                 read_topic_command(command, target == cluster ? definition.facts : elsewhere) ||
                 changes_security(command);
             changes_any = changes_any || changes;
+            if (writes_records(command) && target.value_or(cluster) == cluster)
+                definition.facts.notes.push_back({command.origin, Note::Kind::difference, "",
+                                                  "the records of this command are not written"});
             if (changes && !target) {
                 definition.facts.notes.push_back(
                     {command.origin, Note::Kind::difference, "",

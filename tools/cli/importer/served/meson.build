@@ -3,11 +3,13 @@ sources += files(
   'compose_definitions.cpp',
   'compose_override.cpp',
   'environment_definition.cpp',
+  'jaas.cpp',
   'listeners.cpp',
   'redpanda.cpp',
+  'reported_properties.cpp',
   'script_acls.cpp',
   'security.cpp',
+  'security_settings.cpp',
   'served_import.cpp',
   'unused_input.cpp',
 )
-sources += files('jaas.cpp', 'reported_properties.cpp', 'security_settings.cpp')

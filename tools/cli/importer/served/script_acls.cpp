@@ -108,7 +108,7 @@ std::optional<std::vector<Element>> acls_of_command(ScriptCommand const& command
     std::string const text = command.text();
     if (command.is_message || !contains_one_of(text, {"kafka-acls"}) ||
         !contains_one_of(text, {"--add", "--remove", {&unknown_script_text, 1}}) ||
-        contains_one_of(text, {"--list"}))
+        std::ranges::count(command.words, "--list") != 0)
         return acls;
     auto const tool = command.find_tool("kafka-acls");
     auto options = tool == command.words.end() ? std::nullopt

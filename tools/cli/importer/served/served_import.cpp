@@ -148,7 +148,7 @@ private:
     }
 
     // The commands that create SCRAM users, one on each line.
-    std::string user_scripts(Ledger& unserved) const
+    std::string user_scripts(Ledger& unserved)
     {
         static Pattern const unknown(
             R"((?:SCRAM-SHA\S*|--(?:entity-name|user|add-config)[=\s]\S*)\x01|\s\x01$)");
@@ -157,12 +157,17 @@ private:
             std::string const text = command.text();
             if (!contains_one_of(text, {"SCRAM-SHA"}))
                 continue;
-            if (unknown.occurs_in(text) || contains_one_of(text, {"--delete-config"}))
+            if (unknown.occurs_in(text) || contains_one_of(text, {"--delete-config"})) {
                 unserved.difference(
                     command.origin, "SCRAM users",
                     "not applied: the command removes a user, or has an unknown value");
-            else
-                scripts += text + "\n";
+                continue;
+            }
+            scripts += text + "\n";
+            if (command.is_conditional && contains_one_of(text, {"=["}))
+                ledger_.difference(
+                    command.origin, "SCRAM users",
+                    "a script's conditions are not evaluated, so each of its users is created");
         }
         return scripts;
     }

@@ -7,4 +7,5 @@ sources += files(
   'resolved_service.cpp',
   'shell_script.cpp',
   'shell_syntax.cpp',
+  'shell_variables.cpp',
 )

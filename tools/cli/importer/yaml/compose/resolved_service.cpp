@@ -34,6 +34,18 @@ std::optional<std::string> file_in_service(YamlNode const& service, std::string 
     return std::nullopt;
 }
 
+Words files_in_service(YamlNode const& service, std::string const& pattern)
+{
+    Words files;
+    for (YamlNode const& mount : service["volumes"].children)
+        if (auto const rest = path_below(mount["target"].text, normal_path(pattern));
+            rest && mount["source"])
+            for (auto const& file : matching_files(normal_path(mount["source"].text / *rest)))
+                if (std::error_code ignored; is_regular_file(file, ignored))
+                    files.push_back(normal_path(file));
+    return files;
+}
+
 std::optional<std::int32_t> published_service_port(YamlNode const& service, std::int32_t port,
                                                    std::optional<std::int32_t> preferred)
 {

@@ -2,13 +2,12 @@
 // mounted scripts, variables, arrays, functions and `for` loops over known words.
 #pragma once
 
+#include "tools/cli/importer/yaml/compose/shell_variables.h"
 #include "tools/cli/importer/yaml/yaml_node.h"
 
 namespace odradek::importer {
 
-// Stands for text that only a run would show: a command's output, or a variable of the base image.
-inline constexpr char unknown_script_text = '\1';
-
+// Text that is not followed, but may contain commands, is one word before an unknown one.
 struct ScriptCommand {
     Origin origin;
     Words words;                 // Not empty. A here-document is the last word.
