@@ -1,9 +1,10 @@
-"""`test` and `serve` find the arguments and variables that `docker compose config` prints.
+"""`test`, `serve` and `new` find the arguments and values that `docker compose config` prints.
 
 The projects are generated from seeds. Compose only reads their files, and needs no engine.
 """
 import json
 import random
+import re
 import shutil
 import subprocess
 from pathlib import Path
@@ -169,6 +170,47 @@ def compare_tested(compose, program, folder, seed):
     return len(services)
 
 
+def compare_imported(compose, program, folder, seed):
+    """`new` gets every file with --from. It keeps only simulated settings, so these are numbers."""
+    draws = random.Random(seed)
+    keys = ["log.retention.ms", "log.roll.ms", "log.retention.bytes", "log.flush.interval.messages"]
+    settings = ["KAFKA_" + key.upper().replace(".", "_") for key in keys]
+
+    def number(names):
+        name, other = draws.sample(names, 2)
+        return "1" + "".join(draws.sample(
+            ["2", "3", f"${{{name}:-4}}", f"${{{name}:+5}}", f"${{{name}-${{{other}:-6}}}}"], 2))
+
+    def lines(names, visible):
+        return "".join(draws.choice(["%s=%s\n", 'export %s="%s" # a\n']) % (name, number(visible))
+                       for name in names if draws.random() < 0.7)
+
+    def environment():
+        return "".join(
+            f"      {name}: {draws.choice([number(NAMES)] * 3 + ['010', '0x1f', '1_000_000'])}\n"
+            for name in draws.sample(settings, 1))
+
+    files = {
+        "compose.yaml": "services:\n  kafka:\n    image: apache/kafka:4.1.0\n"
+        "    env_file: [a.env, conf/b.env]\n    environment:\n      KAFKA_NODE_ID: 1\n"
+        "      KAFKA_PROCESS_ROLES: broker,controller\n      X_e: 7\n" + environment(),
+        "compose.override.yml": "services:\n  kafka:\n    environment:\n" + environment(),
+        ".env": "A=1\n" + lines(NAMES[:2], NAMES),
+        "a.env": "B=1\n" + lines([NAMES[2], *settings], NAMES),
+        "conf/b.env": "C=1\n" + lines([NAMES[3], *settings[2:]], NAMES)}
+    write_project(folder, files)
+    shell = {name: "8" for name in draws.sample(NAMES[:2], draws.randint(0, 1))}
+    wanted = resolved_services(compose, folder, [], shell)["kafka"]["environment"]
+    done = subprocess.run([program, "new", *(f"--from={name}" for name in files),
+                           *(f"--var={name}={value}" for name, value in shell.items())],
+                          cwd=folder, text=True, capture_output=True, check=False)
+    assert done.returncode == 0, (seed, done.stderr)
+    for key, name in zip(keys, settings):
+        got = re.search(rf'"{key}": "?(\d+)', done.stdout)
+        assert (got and got[1]) == wanted.get(name), (seed, key, got, wanted)
+    return 1
+
+
 class Agreement:
     def test(self, launcher, arguments):
         if not shutil.which("micromamba"):
@@ -179,7 +221,7 @@ class Agreement:
             "conda-forge", "--prefix", folder / "env", "--no-deps", "docker-compose=5"))
         count = sum(compare(tools / "env/bin/docker-compose", Path(launcher.program).resolve(),
                             launcher.folder / f"{compare.__name__}-{seed}", seed)
-                    for compare in (compare_tested, compare_served)
+                    for compare in (compare_tested, compare_served, compare_imported)
                     for seed in range(10 if arguments.short else 100))
         return f"{count} services agree"
 

@@ -164,6 +164,14 @@ class ComposeTest(ImportTest):
             self.assertEqual(cluster["brokers"], {"count": 1, "firstId": 7})
             self.assertEqual(cluster["config"], {"num.partitions": "5", "log.retention.ms": "9000"})
 
+    def test_a_services_env_file_defines_only_required_variables_of_the_project(self):
+        for reference, partitions in ("${COUNT:-2}", "2"), ("${COUNT}", "5"):
+            text = with_zookeeper("bitnami/kafka:3.9", f"'KAFKA_CFG_NUM_PARTITIONS={reference}'",
+                                  "env_file: k.env")
+            result = self.imported({"c.yml": text, "k.env": "COUNT=5\n"})
+            self.assertEqual(result.scenario["cluster"]["config"]["num.partitions"], partitions)
+            self.assertEqual("--env-file" in result.differences, partitions == "5")
+
     def test_only_an_override_file_wins(self):
         base = with_zookeeper("confluentinc/cp-kafka:7.9.0", "KAFKA_NUM_PARTITIONS=2")
         change = "services: {kafka: {environment: {KAFKA_NUM_PARTITIONS: 5}}}"

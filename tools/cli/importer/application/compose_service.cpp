@@ -1,7 +1,6 @@
 #include "tools/cli/importer/application/compose_service.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <span>
 
 #include <fmt/format.h>
@@ -13,37 +12,6 @@
 #include "tools/cli/importer/input/secrets.h"
 
 namespace odradek::importer {
-
-// Compose parses an unquoted boolean, number or date, and passes it on in Go's format.
-static std::optional<std::string> typed_yaml_value(YamlNode const& value)
-{
-    static Pattern const integer(R"([-+]?(?:0[0-7]*|[1-9]\d*|0[xX][[:xdigit:]]+))");
-    static Pattern const decimal(R"([-+]?(?:\.\d+|\d+(?:\.\d*)?)(?:[eE][-+]?\d\d?)?)");
-    static Pattern const date(R"((\d{4}-\d\d-\d\d)(?:T(\d\d:\d\d:\d\d)Z)?)");
-    static Pattern const other(
-        R"(0o[0-7]+|0b[01]+|\d{4}-\d\d-\d\d(?:\s[\d:.]{8,}|T[\d:.]+[-+Z].*))");
-    std::string number = value.text;
-    std::erase(number, '_');
-    if (!value.is_plain || value.is_from_list || value.text.starts_with('_'))
-        return std::nullopt;
-    if (equals_one_of(value.text, {"True", "TRUE", "False", "FALSE"}))
-        return kafka::lower(value.text);
-    if (integer.matches(number))
-        return number.size() > 17 ? number : std::to_string(std::stoll(number, nullptr, 0));
-    if (auto const parts = date.match(value.text))
-        return fmt::format("{} {} +0000 UTC", (*parts)[1],
-                           (*parts)[2].empty() ? "00:00:00" : (*parts)[2]);
-    if (other.matches(value.text))
-        refuse(value.origin, "Compose converts this unquoted value", "put it in quotes");
-    if (!decimal.matches(number))
-        return std::nullopt;
-    double const parsed = std::strtod(number.c_str(), nullptr);
-    for (int digits = 0; std::abs(parsed) >= 1e6; ++digits)
-        if (std::string text = fmt::format("{:.{}e}", parsed, digits);
-            std::strtod(text.c_str(), nullptr) == parsed)
-            return text;
-    return fmt::format("{}", parsed);
-}
 
 ComposeService::ComposeService(YamlNode const& service, ComposeFiles const& files)
     : node(service), project(files), context(files.host_path(service, "."))
@@ -101,6 +69,9 @@ Words ComposeService::command_words(YamlNode const& command)
 // A name without a value gets that of the project, or else is unset.
 std::map<std::string, std::optional<std::string>> ComposeService::assignments(YamlNode const& map)
 {
+    // The typed values whose conversion load_compose_project() does not know.
+    static Pattern const converted(
+        R"(0o[0-7]+|0b[01]+|\d{4}-\d\d-\d\d(?:\s[\d:.]{8,}|T[\d:.]+[-+Z].*))");
     std::map<std::string, std::optional<std::string>> values;
     for (YamlNode const& entry : map.entries()) {
         if (contains_one_of(entry.key, {"$"}))
@@ -108,13 +79,14 @@ std::map<std::string, std::optional<std::string>> ComposeService::assignments(Ya
                    "write the name itself");
         // Compose consults the .env of an included project only for the list form.
         ComposeScope const& scope = entry.is_from_list ? project.scope(entry) : project.main;
+        if (entry.is_plain && !entry.is_from_list && converted.matches(entry.text))
+            refuse(entry.origin, "Compose converts this unquoted value", "put it in quotes");
         if (entry.is_inherited)
             values[entry.key] = scope.variables.contains(entry.key)
                                     ? std::optional{deferred_variable(entry.key)}
                                     : std::nullopt;
         else if (entry.kind != YamlNode::Kind::null)
-            values[entry.key] =
-                typed_yaml_value(entry).value_or(project.deferred_text(entry, &unset_variables));
+            values[entry.key] = project.deferred_text(entry, &unset_variables);
     }
     return values;
 }

@@ -12,6 +12,7 @@
 #include "tools/cli/importer/input/properties.h"
 #include "tools/cli/importer/input/secrets.h"
 #include "tools/cli/importer/input/variables.h"
+#include "tools/cli/importer/yaml/compose/compose_project.h"
 
 namespace odradek::importer {
 
@@ -83,13 +84,35 @@ Note note_on_variable(Setting const& setting, bool referenced, bool effective)
             "no input refers to this variable"};
 }
 
+// Compose itself reads the .env beside its file. A service's env_file defines no variable for it.
+bool is_env_file_of_project(InputFile const& file, std::span<InputFile const> others)
+{
+    return std::ranges::any_of(others, [&](InputFile const& other) {
+        return contains_one_of(other.text, {"services"}) &&
+               refers_to_input({other.name}, ".env", file.name);
+    });
+}
+
+// True if a Compose file has no default for the variable.
+bool is_required_variable(std::string const& name, std::span<InputFile const> others)
+{
+    static Pattern const reference(R"(\$(?:\$|\{(\w+)(?:\}|:?\?)|(\w+)))");
+    for (InputFile const& file : others)
+        if (contains_one_of(file.text, {"env_file"}))
+            for (std::string_view rest = file.text; auto const found = reference.consume(rest);)
+                if ((*found)[1] == name || (*found)[2] == name)
+                    return true;
+    return false;
+}
+
 }  // namespace
 
-void read_env_files(std::span<InputFile const> env_files, std::span<InputFile const> others,
-                    ReadOptions& options, Facts& facts)
+Variables read_env_files(std::span<InputFile const> env_files, std::span<InputFile const> others,
+                         ReadOptions& options, Facts& facts)
 {
+    Variables of_project = options.variables;
     if (env_files.empty())
-        return;
+        return of_project;
     if (others.empty())
         refuse({env_files.front().name}, "a .env file only supplies variables to other files",
                "add the Compose, Spring or properties file that uses it with --from");
@@ -97,6 +120,7 @@ void read_env_files(std::span<InputFile const> env_files, std::span<InputFile co
     add_referenced_names(env_files, referenced);
     add_referenced_names(others, referenced);
     std::map<std::string, Setting> all;
+    std::map<std::string, Setting> of_services;
     for (InputFile const& file : env_files) {
         std::string const name = file.name.substr(file.name.rfind('/') + 1);
         Settings const settings = parse_env_file(file.text, {file.name, 1});
@@ -115,6 +139,10 @@ void read_env_files(std::span<InputFile const> env_files, std::span<InputFile co
                 facts.notes.push_back(note_on_variable(setting, is_referenced, effective));
             if (!effective || !is_referenced)
                 continue;
+            if (of_service && !is_env_file_of_project(file, others))
+                of_services.insert(*last);
+            else
+                of_project.emplace(setting.key, last->second.value);
             Setting const& first = all.insert(*last).first->second;
             if (first.value != last->second.value)
                 refuse(setting.origin,
@@ -125,6 +153,12 @@ void read_env_files(std::span<InputFile const> env_files, std::span<InputFile co
     }
     for (auto const& [name, setting] : all)
         options.variables.emplace(name, setting.value);
+    for (auto const& [name, setting] : of_services)
+        if (is_required_variable(name, others) && of_project.emplace(name, setting.value).second)
+            facts.notes.push_back(
+                {setting.origin, Note::Kind::difference, printable_key(name),
+                 "it is assumed that Compose gets this file with --env-file too"});
+    return of_project;
 }
 
 }  // namespace odradek::importer

@@ -10,7 +10,8 @@ namespace odradek::importer {
 
 // Fills options.env_files, and adds the variables that --var does not set. `others` are the
 // remaining inputs.
-void read_env_files(std::span<InputFile const> env_files, std::span<InputFile const> others,
-                    ReadOptions& options, Facts& facts);
+// Returns the variables of a deployment's files, which lack those of a service's `env_file`.
+Variables read_env_files(std::span<InputFile const> env_files, std::span<InputFile const> others,
+                         ReadOptions& options, Facts& facts);
 
 }  // namespace odradek::importer

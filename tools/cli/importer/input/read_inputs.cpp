@@ -27,7 +27,7 @@ Facts read_inputs(std::vector<std::string> const& paths, ReadOptions const& give
             InputFile file = load_input(path, options.contents);
             (is_env_file(file) ? env_files : others).push_back(std::move(file));
         }
-    read_env_files(env_files, others, options, facts);
+    Variables of_project = read_env_files(env_files, others, options, facts);
 
     std::vector<InputFile> yaml;
     std::vector<SpringDocument> spring;
@@ -51,8 +51,10 @@ Facts read_inputs(std::vector<std::string> const& paths, ReadOptions const& give
         }))
         std::erase_if(facts.zookeeper_counts,
                       [](auto const& count) { return count.precedence == Precedence::assumed; });
+    ReadOptions deployment = options;
+    deployment.variables = std::move(of_project);
     if (!yaml.empty())
-        for (SpringDocument& document : read_yaml(yaml, options, facts))
+        for (SpringDocument& document : read_yaml(yaml, deployment, facts))
             spring.push_back(std::move(document));
     if (!spring.empty()) {
         options.spring_json = read_spring_json(options.variables, facts);

@@ -1,11 +1,17 @@
 #include "tools/cli/importer/yaml/compose/compose_project.h"
 
 #include <algorithm>
+#include <cmath>
+#include <cstdlib>
 #include <filesystem>
 #include <set>
 #include <utility>
 
+#include <fmt/format.h>
+
+#include "model/base/config/values.h"
 #include "tools/cli/importer/input/input_error.h"
+#include "tools/cli/importer/input/pattern.h"
 #include "tools/cli/importer/input/secrets.h"
 
 namespace odradek::importer {
@@ -19,6 +25,33 @@ YamlNode& compose_section(YamlNode& map, std::string const& key)
         return *found;
     return map.children.emplace_back(
         YamlNode{.kind = YamlNode::Kind::map, .origin = map.origin, .key = key});
+}
+
+// Compose parses an unquoted boolean, number or date, and passes it on in Go's format.
+std::optional<std::string> typed_yaml_value(YamlNode const& value)
+{
+    static Pattern const integer(R"([-+]?(?:0[0-7]*|[1-9]\d*|0[xX][[:xdigit:]]+))");
+    static Pattern const decimal(R"([-+]?(?:\.\d+|\d+(?:\.\d*)?)(?:[eE][-+]?\d\d?)?)");
+    static Pattern const date(R"((\d{4}-\d\d-\d\d)(?:T(\d\d:\d\d:\d\d)Z)?)");
+    std::string number = value.text;
+    std::erase(number, '_');
+    if (!value.is_plain || value.is_from_list || value.text.starts_with('_'))
+        return std::nullopt;
+    if (equals_one_of(value.text, {"True", "TRUE", "False", "FALSE"}))
+        return kafka::lower(value.text);
+    if (integer.matches(number))
+        return number.size() > 17 ? number : std::to_string(std::stoll(number, nullptr, 0));
+    if (auto const parts = date.match(value.text))
+        return fmt::format("{} {} +0000 UTC", (*parts)[1],
+                           (*parts)[2].empty() ? "00:00:00" : (*parts)[2]);
+    if (!decimal.matches(number))
+        return std::nullopt;
+    double const parsed = std::strtod(number.c_str(), nullptr);
+    for (int digits = 0; std::abs(parsed) >= 1e6; ++digits)
+        if (std::string text = fmt::format("{:.{}e}", parsed, digits);
+            std::strtod(text.c_str(), nullptr) == parsed)
+            return text;
+    return fmt::format("{}", parsed);
 }
 
 void normalize_environment(YamlNode& environment)
@@ -38,6 +71,7 @@ void normalize_environment(YamlNode& environment)
     // A variable without a value is passed through from the shell. The images read only
     // names in upper case; any other word can be a part of a password.
     for (YamlNode& variable : environment.children) {
+        variable.text = typed_yaml_value(variable).value_or(variable.text);
         variable.is_inherited = variable.kind == YamlNode::Kind::null && !variable.replaces;
         if (variable.is_inherited &&
             std::ranges::none_of(variable.key, [](char c) { return c >= 'a' && c <= 'z'; })) {
@@ -143,10 +177,34 @@ private:
     ExpansionBudget budget_;
 };
 
+// A value of an env file can refer to the project's variables, or else to those of the service. The
+// result has its final value, in the syntax of a Compose file. An unresolved value stays as it is.
+std::string env_file_value(std::string const& written, YamlNode const& declared,
+                           Variables const& own, FieldReader const& read)
+{
+    Expansion const expansion =
+        expand_variables(written, VariableSyntax::compose, [&](std::string_view name) {
+            std::optional<std::string> value = read.lookup(name);
+            if (Expansion const other = read.peek(declared[name]);
+                !value && declared[name].kind == YamlNode::Kind::scalar && other.unresolved.empty())
+                value = other.text;
+            return value ? value : lookup_in(own)(name);
+        });
+    if (!expansion.unresolved.empty())
+        return written;
+    std::string text;
+    for (char const c : expansion.text)
+        text.append(c == '$' ? 2 : 1, c);
+    for (std::string const& name : expansion.defaulted)  // Its reader reports the assumption.
+        text += name == hidden_key ? "" : "${" + name + "-}";
+    return text;
+}
+
 void apply_env_files(YamlNode& service, ReadOptions const& options, ExpansionBudget& budget,
                      FieldReader const& read)
 {
     YamlNode environment{YamlNode::Kind::map, service.origin, "environment"};
+    Variables own;
     for (YamlNode const& item : service["env_file"].items()) {
         std::string const path = read.peek(item["path"].otherwise(item)).text;
         for (auto const& [name, variables] : options.env_files) {
@@ -155,11 +213,16 @@ void apply_env_files(YamlNode& service, ReadOptions const& options, ExpansionBud
                 continue;
             read.use(item);
             YamlNode file{YamlNode::Kind::map};
-            for (Setting const& variable : variables)
-                file.children.push_back(
-                    {YamlNode::Kind::scalar, variable.origin, variable.key, variable.value});
+            for (Setting const& variable : variables) {
+                YamlNode const& entry = file.children.emplace_back(
+                    YamlNode{YamlNode::Kind::scalar, variable.origin, variable.key,
+                             env_file_value(variable.value, service["environment"], own, read)});
+                budget.charge(entry, item.origin);
+                own.erase(entry.key);
+                if (Expansion const value = read.peek(entry); value.unresolved.empty())
+                    own[entry.key] = value.text;
+            }
             assign_paths(file);
-            budget.charge(file, item.origin);
             overlay_yaml(environment, std::move(file), OverlayRule::upper_wins, read.facts);
         }
     }
