@@ -154,21 +154,39 @@ def measure_load(command: list[str], records: int) -> dict[str, float]:
         return results
 
 
+def figure(value: float) -> str:
+    return f"{value:.3f}" if value < 1 else f"{value:.2f}"
+
+
+def busy_cores() -> float:
+    """The work of all processes during one second. Unlike the load average, it has no memory."""
+    def idle_seconds() -> float:
+        return float(Path("/proc/uptime").read_text().split()[1])
+
+    start, idle = time.monotonic(), idle_seconds()
+    time.sleep(1)
+    return max(0, (os.cpu_count() or 1) - (idle_seconds() - idle) / (time.monotonic() - start))
+
+
 def compare(commands: list[list[str]], runs: int, records: int) -> bool:
+    busy = busy_cores()
     turns = [
         [measure_idle(one) | measure_latency(one) | measure_load(one, records) for one in commands]
         for _ in range(runs)
     ]
-    print(f"{records} records, {runs} runs\n")
+    print(f"{records} records, {runs} runs, {os.cpu_count()} cores; other processes used "
+          f"{busy:.2f} of them before, and {busy_cores():.2f} after\n")
     print("| Median (range) | Odradek | kfake | Ratio | Target |\n|---|---|---|---|---|")
     met = True
     for name in turns[0][0]:
         samples = [[run[name] for run in server] for server in zip(*turns)]
         ours, theirs = (statistics.median(values) for values in samples)
-        cells = [f"{statistics.median(s):.2f} ({min(s):.2f}-{max(s):.2f})" for s in samples]
+        cells = [f"{figure(statistics.median(s))} ({figure(min(s))}-{figure(max(s))})"
+                 for s in samples]
         limit = {READY: 50, IDLE: 1, CPU: theirs, MEMORY: theirs, WALL: SLOWDOWN_LIMIT * theirs,
                  LATENCY: SLOWDOWN_LIMIT * theirs}.get(name)
-        target = "" if limit is None else f"{limit:.2f}: {'met' if ours <= limit else 'MISSED'}"
+        target = "" if limit is None else (
+            f"{figure(limit)}: {'met' if ours <= limit else 'MISSED'}")
         met = met and (limit is None or ours <= limit)
         ratio = f"{ours / theirs:.2f}" if theirs else ""
         print(f"| {' | '.join([name, *cells, ratio, target])} |")

@@ -26,6 +26,9 @@ def main() -> None:
     parser.add_argument("program", type=Path, help="the built program, not the launcher script")
     parser.add_argument("--tests", type=int, default=1000, help="default: 1000")
     parser.add_argument("--keep-topics", action="store_true", help="do not delete the topics")
+    parser.add_argument("--commits", type=int, default=0, help="offset commits in each test")
+    parser.add_argument("--fault", action="store_true",
+                        help="pause a broker in the measured tests, so that the final checks run")
     arguments = parser.parse_args()
     os.environ["ODRADEK_PROGRAM"] = str(arguments.program.resolve())
     sys.path.append(str(Path(__file__).resolve().parents[2] / "tests/serve"))
@@ -35,12 +38,16 @@ def main() -> None:
 
     costs = []
     with Server(None, "--fixture", "benchmark") as server:
-        for _ in range(arguments.tests + WINDOW // 2):
+        for test in range(1, arguments.tests + WINDOW // 2 + 1):
             start = cpu_ms(server.process.pid)
             client = Client(server)
             for _ in range(20):
                 assert client.produce(record_batch([bytes(100)] * 5)) == 0
             assert len(client.fetch()) == 20
+            for offset in range(arguments.commits):
+                client.commit(offset * 100 // arguments.commits)
+            if arguments.fault and min(abs(test - 10), abs(test - arguments.tests)) <= WINDOW // 2:
+                server.step("pause", "broker:3", **{"for": "1ms"})
             if not arguments.keep_topics:
                 client.delete_topic()
             client.disconnect()
