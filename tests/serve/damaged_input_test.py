@@ -37,7 +37,8 @@ FILES = {
 TOKENS = [*"(){}[]$`'\"\\;&|<>#*=\n ", "$(", "${", "((", "<<", "<<<", "=(", '"$@"', "${V%", "${1:=",
           *(f"\n{word} " for word in "for do done if then fi case esac function while eval . local "
             "shift set read return break exec bash cd main.sh".split())]
-ENDLESS = ["f() { f; }; f", ". ./main.sh", "bash main.sh; bash main.sh", 'a=\'eval "$a"\'; eval "$a"',
+ENDLESS = ["f() { f; }; f", ". ./main.sh", "bash main.sh; bash main.sh",
+           'a=\'eval "$a"\'; eval "$a"',
            "a=x\n" + "a=$a$a\n" * 64, "for i in a b c d; do " * 30 + ":" + "; done" * 30,
            "$(" * 50000, "${a:-" * 50000 + "}" * 50000, "{ " * 50000, "exec " * 50000,
            "set -- a\n" + 'set -- "$@" "$@"\n' * 64, "for i in a b c d; do cd a; " * 30]

@@ -5,6 +5,8 @@
 
 #include "model/base/config/values.h"
 #include "tools/cli/importer/input/input_error.h"
+#include "tools/cli/importer/input/pattern.h"
+#include "tools/cli/importer/input/secrets.h"
 #include "tools/cli/importer/yaml/field_reader.h"
 
 namespace odradek::importer {
@@ -15,6 +17,7 @@ using AclOptions = std::map<std::string, Words>;  // A flag has no values.
 
 std::optional<AclOptions> parse_acl_options(Words::const_iterator word, Words::const_iterator end)
 {
+    static Pattern const topic(R"([\w.*-]+)");
     AclOptions options;
     for (; word != end; ++word) {
         std::string const name = word->substr(0, word->find('='));
@@ -29,7 +32,8 @@ std::optional<AclOptions> parse_acl_options(Words::const_iterator word, Words::c
         if (equals_one_of(name, {"--bootstrap-server", "--bootstrap-controller", "--command-config",
                                  "--authorizer", "--authorizer-properties"}))
             continue;
-        if (value.find(unknown_script_text) != std::string::npos ||
+        if (value.find(unknown_script_text) != std::string::npos || looks_secret(value) ||
+            (name == "--topic" && !topic.matches(trim(value))) ||
             !equals_one_of(name, {"--allow-principal", "--deny-principal", "--allow-host",
                                   "--deny-host", "--operation", "--topic", "--group",
                                   "--transactional-id", "--resource-pattern-type"}))
