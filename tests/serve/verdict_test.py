@@ -178,14 +178,15 @@ class VerdictTest(VerdictCase):
     def test_client_ids_become_distinct_safe_names(self):
         with Server(scenario()) as server:
             fields = Client(server).produce_fields(record_batch([b"a"]))
-            for client_id in ('<b>"\x1b', "_b___", "admin", ""):
+            for client_id in ('<b>"\x1b', "_b___", "<b>  ", "admin", "a" * 70 + "z", ""):
                 connection = Connection(server.brokers[1], client_id)
                 connection.call("Produce", 11, **fields)
                 connection.close()
-            rows = self.finish(server, inLog=4)["clients"]
+            rows = self.finish(server, inLog=6)["clients"]
             self.assert_history_is_valid(server)
-        self.assertEqual([row["recordsSent"] for row in rows], [1] * 4)
-        self.assertRegex(" ".join(named(rows)), r"^external\[0\] _b___ _b___~\d+ admin~\d+$")
+        self.assertEqual([row["recordsSent"] for row in rows], [1] * 6)
+        self.assertRegex(" ".join(named(rows)), r"^external\[0\] _b___ _b___@external\[0\] "
+                         r"_b___@external\[0\]~\d+ a{30}\.\.\.a{29}z admin@external\[0\]$")
 
 
 if __name__ == "__main__":
