@@ -179,6 +179,37 @@ class Reports(ProjectCase):
             "KAFKA_JMX_PORT", "KAFKA_NUM_PARTITONS", "TZ", f"port {port}", f"port {metrics}",
             "mount /var/lib/kafka", "mount /agent.jar"})
 
+    def test_a_setting_for_no_listener_is_only_unused(self):
+        port, = free_ports(1)
+        name = "KAFKA_LISTENER_NAME_OTHER_SASL_SASL_ENABLED_MECHANISMS"
+        done = self.wrap(self.project({"kafka": broker(
+            "kafka", port, "SASL_PLAINTEXT", **{name: "PLAIN", JAAS: MODULE % "a"})}))
+        self.assertRegex(done.stderr, f"not used: .*{name} .names no listener")
+        self.assertNotRegex(done.stdout + done.stderr, "security (that|setting)")
+
+    def test_an_assumed_version_is_named(self):
+        port, = free_ports(1)
+        for image, count in (IMAGE, 0), ("apache/kafka:latest", 1), ("own", 1):
+            done = self.wrap(self.project({"kafka": broker("kafka", port) | {"image": image}}))
+            served, = re.findall(r"Serving simulated Kafka ([\d.]+)", done.stdout)
+            self.assertEqual(done.stderr.count(f"so {served} is assumed"), count, done.stderr)
+
+    def test_no_line_begins_with_pass_if_the_command_fails(self):
+        ports = free_ports(2)
+        file = self.project({name: broker(name, port) for name, port in zip("ab", ports)})
+        done = self.wrap(file, code=f"""import sys; sys.path.append({str(HERE)!r})
+from wire_client import Connection
+for port in {ports}: Connection(f"127.0.0.1:{{port}}").call("Metadata", 9)
+sys.exit(1)""")
+        self.assertEqual(re.findall("(?m)^(?:b: )?(?:PASS|FAIL)", done.stdout),
+                         ["b: PASS", "FAIL", "FAIL"], done.stdout)
+
+    def test_the_records_of_a_script_are_a_difference(self):
+        port, = free_ports(1)
+        file = self.project({"kafka": broker("kafka", port), "init": job(
+            "kafka-topics --create --topic a; echo 1 | kafka-console-producer --topic a")})
+        self.assertIn("records of this command are not written", self.wrap(file).stderr)
+
     def test_unserved_security_is_in_the_last_line_and_the_json(self):
         port, = free_ports(1)
         file = self.project({

@@ -187,8 +187,9 @@ void SecurityMonitor::admit(Context const& context, ConnectionSecurity& connecti
             result.admission = admit_without_login(request.frame);
     }
     if (!uses_sasl(request.origin.protocol) && result.admission.error != Error::none)
-        result.problem = "uses SASL, but the brokers do not; add --user NAME:PASSWORD, or change "
-                         "its security.protocol";
+        result.problem =
+            "uses SASL, but its listener does not; change its security.protocol or port, or enable "
+            "SASL there (--user NAME:PASSWORD for the default listener)";
     if (!result.problem.empty()) {
         BenignCause const benign_cause = changed_users_.contains(result.user)
                                              ? BenignCause::password_changed

@@ -152,6 +152,14 @@ std::string cluster_outcome(std::string const& name, ExitCode code, bool has_ser
     return fmt::format("{} {}", name, is_idle ? "had no requests" : verdict_word(code));
 }
 
+std::string with_cluster_before_verdict(std::string result, std::string const& name)
+{
+    std::size_t const totals = result.rfind("  1 run  ");
+    if (totals != std::string::npos)
+        result.insert(result.rfind('\n', totals) + 1, sim::one_line(name) + ": ");
+    return result;
+}
+
 // The facts that a reader of only the last line must not miss. Empty if there are none.
 std::string closing_remarks(Report const& report, ServedProject const& project,
                             WrappedSuite const* suite)
@@ -215,8 +223,11 @@ ExitCode print_served_result(Report const& report, ServedProject const& project,
     } else {
         for (OtherClusters::Child const& other : project.others.children())
             if (other.has_served_requests || other.code != ExitCode::held)
-                fmt::print("{}\n", other.result);
-        print_run_result(report, arguments);
+                fmt::print("{}\n", with_cluster_before_verdict(other.result, other.name));
+        // A line that begins with a verdict must have that of the whole command.
+        Report whole = report;
+        whole.code = code;
+        print_run_result(whole, arguments);
     }
     fmt::print(stderr, "repeat{}: {}\n", is_recorded ? "" : " (the recorded part)",
                report.repeat());

@@ -141,6 +141,11 @@ private:
         if (take_authorizer() && !brokers.front().setting("zookeeper.connect").empty())
             replace_zookeeper(options);
         ClusterPlan plan = plan_cluster(facts_, options, ledger_);
+        if (definition_.services && !plan.assumed.kafka.empty())
+            ledger_.difference(brokers.front().origin, "",
+                               fmt::format("the Kafka version is not certain, so {} is assumed "
+                                           "unless --set /run/kafka=VERSION is given",
+                                           to_string(plan.target.kafka)));
         std::erase_if(plan.topics, [&](PlannedTopic const& topic) {
             return std::ranges::count(facts_.topics, topic.name, &TopicFacts::name) == 0;
         });

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "model/base/config/values.h"
 #include "tools/cli/importer/input/pattern.h"
 #include "tools/cli/importer/input/secrets.h"
+#include "tools/cli/importer/yaml/deployment.h"
 
 namespace odradek::importer {
 
@@ -11,6 +13,24 @@ static bool is_ignored_input(Ledger const& ledger, Origin const& origin, std::st
 {
     auto const found = ledger.entries().find({origin, subject});
     return found != ledger.entries().end() && found->second.status == Note::Kind::ignored;
+}
+
+// Kafka ignores such a setting. It is common, because an image turns each underscore into a dot.
+static bool names_no_listener(Setting const& setting, BrokerSource const& broker)
+{
+    static Pattern const entry(R"(([\w-]+)://)");
+    std::string const prefix = "listener.name.";
+    std::string const listeners =
+        kafka::lower(last_value_of(broker.settings, "listeners") + "," +
+                     last_value_of(broker.settings, "advertised.listeners"));
+    bool has_listeners = false;
+    for (std::string_view rest = listeners; auto const found = entry.consume(rest);
+         has_listeners = true)
+        if (setting.key.starts_with(prefix + std::string{(*found)[1]} + "."))
+            return false;
+    // Some versions of Bitnami's image may restore the underscore in SASL_SSL.
+    return has_listeners && setting.key.starts_with(prefix) &&
+           !setting.spelling.starts_with("KAFKA_CFG_LISTENER_NAME_SASL_");
 }
 
 Words unused_input(std::vector<BrokerSource> const& brokers, Ledger const& ledger, Ledger& unserved)
@@ -25,7 +45,9 @@ Words unused_input(std::vector<BrokerSource> const& brokers, Ledger const& ledge
                 broker.used->variables.contains(setting.spelling) ||
                 !is_ignored_input(ledger, setting.origin, input_key(setting)))
                 continue;
-            if (security.starts(setting.key))
+            if (names_no_listener(setting, broker))
+                names.insert(input_key(setting) + " (names no listener)");
+            else if (security.starts(setting.key))
                 unserved.difference(setting.origin, input_key(setting),
                                     "this security setting is not served");
             else

@@ -53,8 +53,9 @@ ClientConnection::ClientConnection(Table& table, tcp::socket socket, kafka::Conn
     socket_.set_option(tcp::no_delay(true), ignored);
     socket_.set_option(tcp::socket::keep_alive(true), ignored);
     tcp::endpoint const peer = socket_.remote_endpoint(ignored);
-    description_ = fmt::format("broker {}, connection from {}", port.broker.value,
-                               host_and_port(peer.address().to_string(), peer.port()));
+    description_ = fmt::format("broker {}, connection from {} to port {}", port.broker.value,
+                               host_and_port(peer.address().to_string(), peer.port()),
+                               socket_.local_endpoint(ignored).port());
     table.cluster->report(id, kafka::ExternalInput::Kind::peer_address,
                           java_address_text(peer.address()));
 }

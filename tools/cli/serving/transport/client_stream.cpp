@@ -63,9 +63,11 @@ void ClientStream::check_protocol(std::string_view first_bytes)
     if (first_bytes.empty() || is_closed_ || std::exchange(has_input_, true))
         return;
     if (!tls_ && first_bytes.front() == tls_handshake_byte)
-        fail("uses TLS, but the brokers do not; add --tls, or change its security.protocol");
+        fail("uses TLS, but its listener does not; change its security.protocol or port, or enable "
+             "TLS there (--tls for the default listener)");
     else if (tls_ && first_bytes.front() == '\0')
-        fail("does not use TLS, but the brokers do; set its security.protocol to SSL or SASL_SSL");
+        fail("does not use TLS, but its listener does; set its security.protocol to SSL or "
+             "SASL_SSL");
     else if (tls_ && first_bytes.front() != tls_handshake_byte)
         problem_ = "the data is neither TLS nor a Kafka request";
 }

@@ -46,7 +46,7 @@ KafkaImage service_image(YamlNode const& service, FieldReader const& read)
             convention = "it is read like wurstmeister's";
         }
         report("the image is not known; " + convention);
-    } else if (!image.version && !image.likely_version) {
+    } else if (!image.version && !image.likely_version && !read.is_resolved()) {
         report("the tag does not name a Kafka version");
     }
     if (contains_one_of(reference.text, {"cp-server"}))
