@@ -201,8 +201,8 @@ class Reports(ProjectCase):
 from wire_client import Connection
 for port in {ports}: Connection(f"127.0.0.1:{{port}}").call("Metadata", 9)
 sys.exit(1)""")
-        self.assertEqual(re.findall("(?m)^(?:b: )?(?:PASS|FAIL)", done.stdout),
-                         ["b: PASS", "FAIL", "FAIL"], done.stdout)
+        self.assertEqual(re.findall("(?m)^(?:cluster b| *PASS| *FAIL)", done.stdout),
+                         ["cluster b", "  PASS", "FAIL", "FAIL"], done.stdout)
 
     def test_the_records_of_a_script_are_a_difference(self):
         port, = free_ports(1)

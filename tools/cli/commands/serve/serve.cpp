@@ -1,6 +1,7 @@
 // `odradek serve [FILE]`: a simulated cluster for real Kafka clients.
 #include <algorithm>
 #include <cstdio>
+#include <sstream>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -152,12 +153,14 @@ std::string cluster_outcome(std::string const& name, ExitCode code, bool has_ser
     return fmt::format("{} {}", name, is_idle ? "had no requests" : verdict_word(code));
 }
 
-std::string with_cluster_before_verdict(std::string result, std::string const& name)
+// Indented, so that only the verdict of the whole command begins a line.
+void print_other_result(OtherClusters::Child const& other)
 {
-    std::size_t const totals = result.rfind("  1 run  ");
-    if (totals != std::string::npos)
-        result.insert(result.rfind('\n', totals) + 1, sim::one_line(name) + ": ");
-    return result;
+    fmt::print("cluster {}:\n", sim::one_line(other.name));
+    std::istringstream result(other.result);
+    for (std::string line; std::getline(result, line);)
+        fmt::print("{}{}\n", line.empty() ? "" : "  ", line);
+    fmt::print("\n");
 }
 
 // The facts that a reader of only the last line must not miss. Empty if there are none.
@@ -223,7 +226,7 @@ ExitCode print_served_result(Report const& report, ServedProject const& project,
     } else {
         for (OtherClusters::Child const& other : project.others.children())
             if (other.has_served_requests || other.code != ExitCode::held)
-                fmt::print("{}\n", with_cluster_before_verdict(other.result, other.name));
+                print_other_result(other);
         // A line that begins with a verdict must have that of the whole command.
         Report whole = report;
         whole.code = code;
