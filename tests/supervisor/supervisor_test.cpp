@@ -15,6 +15,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "tools/cli/host/supervisor/host/shared_traps.h"
+
 namespace odradek::tests::supervision {
 
 using namespace supervisor;
@@ -54,7 +56,9 @@ public:
     // Runs until the program exits or virtual time reaches `until`.
     void run(Time until = 24h)
     {
+        SharedTraps const traps;
         while (!status && control.now() < until) {
+            traps.set();
             if (!control.run_slice())
                 control.advance_to(std::min(until, control.next_wakeup()));
             for (Event const& event : control.take_events())
@@ -93,6 +97,17 @@ private:
             output += event.bytes;
     }
 };
+
+TEST_CASE("a thread that shares the traps can still read a precise clock")
+{
+    SharedTraps const traps;
+    auto previous = std::chrono::steady_clock::now();
+    for (int i = 0; i < 3; ++i) {
+        traps.set();
+        auto const now = std::chrono::steady_clock::now();
+        CHECK(std::exchange(previous, now) <= now);
+    }
+}
 
 TEST_CASE("programs see Linux's behaviour, and concurrent runs of a seed agree to the nanosecond")
 {

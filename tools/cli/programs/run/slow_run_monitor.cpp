@@ -83,11 +83,11 @@ std::chrono::milliseconds SlowRunMonitor::total_cpu() const
 
 void SlowRunMonitor::report_if_slow(supervisor::Time now)
 {
-    constexpr std::chrono::seconds sample_interval{5};
+    constexpr std::time_t sample_seconds = 5;
     constexpr std::chrono::seconds slow_run_cpu{20};
-    if (!listener_ || std::chrono::steady_clock::now() < last_sample_ + sample_interval)
+    if (!listener_ || std::time(nullptr) < last_sample_ + sample_seconds)
         return;
-    last_sample_ = std::chrono::steady_clock::now();
+    last_sample_ = std::time(nullptr);
     if (total_cpu() >= slow_run_cpu)
         report(now);
 }

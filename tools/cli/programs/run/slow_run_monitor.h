@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <ctime>
 #include <functional>
 #include <map>
 #include <string>
@@ -43,8 +44,8 @@ private:
     SlowRunListener listener_;
     std::map<supervisor::ProgramId, Usage> programs_;
     std::chrono::milliseconds initial_cpu_;
-    std::chrono::milliseconds attributed_cpu_;  // The CPU time of the children that have ended.
-    std::chrono::steady_clock::time_point last_sample_{std::chrono::steady_clock::now()};
+    std::chrono::milliseconds attributed_cpu_;     // The CPU time of the children that have ended.
+    std::time_t last_sample_{std::time(nullptr)};  // A coarse clock, because of SharedTraps.
 };
 
 }  // namespace odradek::cli

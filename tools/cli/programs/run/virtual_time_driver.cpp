@@ -11,6 +11,7 @@
 #include "model/serving/schemas/registry_server.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/host/signals.h"
+#include "tools/cli/host/supervisor/host/shared_traps.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/programs/run/program_driver.h"
 #include "tools/cli/programs/run/query_schedule.h"
@@ -43,11 +44,13 @@ public:
 
     void run(Watch const& watch)
     try {
+        supervisor::SharedTraps const traps;
         while (cluster_.is_running()) {
             if (command_output_.status)
                 queries_.on_result(std::exchange(command_output_, {}));
             if (auto const query = queries_.take_due_query())
                 start(command_id(), *query, "the flows' queries");
+            traps.set();
             bool const has_run = supervisor_.run_slice();
             if (submit_events() || has_run)
                 catch_up();
@@ -73,7 +76,9 @@ public:
         submit_events();
         command_output_ = {};
         supervisor_.start(command_id(), launch);
+        supervisor::SharedTraps const traps;
         while (!command_output_.status && supervisor_.now() < deadline && !watch.interrupted) {
+            traps.set();
             bool const has_run = supervisor_.run_slice();
             if (!submit_events() && !has_run)
                 supervisor_.advance_to(std::min(supervisor_.next_wakeup(), deadline));
@@ -187,6 +192,7 @@ private:
     void execute(kafka::ExternalOutput::Kind command, supervisor::ProgramId program)
     {
         using Kind = kafka::ExternalOutput::Kind;
+        supervisor::SharedTraps::lift();  // A launch may need a helper process.
         if (command == Kind::start_program)
             start(program, launches_.next_incarnation(cluster_.instance(program)),
                   cluster_.instance(program).name());

@@ -15,6 +15,7 @@
 #include "tools/cli/host/cache_directory.h"
 #include "tools/cli/host/scratch_directory.h"
 #include "tools/cli/host/signals.h"
+#include "tools/cli/host/supervisor/host/shared_traps.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/values.h"
@@ -46,7 +47,9 @@ CommandOutput run_at_start_date([[maybe_unused]] supervisor::Launch const& launc
         supervisor::Supervisor machine(std::move(settings));
         machine.start(0, launch);
         supervisor::Time const deadline = std::chrono::hours{1};
+        supervisor::SharedTraps const traps;
         while (!output.status && machine.now() < deadline && !interrupted_flag()) {
+            traps.set();
             if (!machine.run_slice())
                 machine.advance_to(std::min(machine.next_wakeup(), deadline));
             for (supervisor::Event const& event : machine.take_events())

@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "sim/storage/posix_directory.h"
+#include "tools/cli/host/supervisor/host/shared_traps.h"
 
 namespace odradek::supervisor {
 
@@ -132,6 +133,7 @@ Tracee spawn_traced(Launch const& launch, std::vector<sock_filter> const& filter
     sim::Descriptor const writer(ends[1]);
     char attached = 0;
     pid_t const parent = ::getpid();
+    SharedTraps::lift();
     Tracee const child(::fork());
     if (child.id() < 0)
         throw host_error("fork");

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "tools/cli/host/supervisor/host/call_filter.h"
+#include "tools/cli/host/supervisor/host/shared_traps.h"
 #include "tools/cli/host/supervisor/host/tracee.h"
 
 namespace odradek::supervisor {
@@ -67,6 +68,7 @@ Watchdog::Watchdog(Settings const& settings) : settings_(settings)
     sigset_t previous;
     ::sigfillset(&all);
     ::pthread_sigmask(SIG_SETMASK, &all, &previous);
+    SharedTraps::lift();
     timer_ = std::thread(&Watchdog::interrupt_long_waits, this, ::pthread_self());
     ::sigdelset(&previous, SIGURG);
     ::pthread_sigmask(SIG_SETMASK, &previous, nullptr);
