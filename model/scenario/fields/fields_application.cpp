@@ -25,6 +25,15 @@ bool is_id_location(std::string_view id)
            is_pointer_location(id, "json:/") || is_pointer_location(id, "key:/");
 }
 
+// Only the call's number may decide the text.
+bool is_template_location(std::string_view id)
+{
+    using Fill = TextTemplate::Fill;
+    TextTemplate::Parsed const parsed = TextTemplate::parse(id);
+    return id.starts_with("template:") && parsed.problem.empty() && !parsed.value.plain() &&
+           parsed.value.count(Fill::id) + parsed.value.count(Fill::uuid) == parsed.value.places();
+}
+
 bool is_call_location(Workload const* caller, std::string const& id)
 {
     if (caller != nullptr && caller->http() != nullptr)
@@ -33,7 +42,8 @@ bool is_call_location(Workload const* caller, std::string const& id)
                 if (id == "captured:" + name)
                     return true;
     std::string_view const place = without_id_pattern(id);
-    return id == "uuid" || is_pointer_location(place, "response:/") || place == "response:value" ||
+    return id == "uuid" || (place == id && is_template_location(id)) ||
+           is_pointer_location(place, "response:/") || place == "response:value" ||
            (place.starts_with("response:header:") && !place.ends_with(':'));
 }
 
@@ -85,7 +95,8 @@ constexpr std::array flow_endpoint_fields{
         "for such a key. A call's key is its {id}, and "
         "\"response:/POINTER\", \"response:value\" and \"response:header:NAME\" read its response. "
         "Append a pattern for an ID within text, as in \"value|order {id}\". "
-        "A call also has \"uuid\" and \"captured:NAME\".")
+        "A call also has \"uuid\", \"captured:NAME\" and a template of its {id}, as in "
+        "\"template:ORD-{id:0000}\".")
         .quiet(),
     field<&FlowEndpoint::line>("line", "Pattern of the line that a program prints for each item, "
                                        "such as \"billed {id}\". It can also contain {key}."),
@@ -163,7 +174,8 @@ bool check_flow_endpoint(Decoder& decoder, Fields& fields, FlowEndpoint& endpoin
                           ? id_locations
                           : std::string{id_locations} +
                                 R"(; a call also has "response:/POINTER", "response:value", )"
-                                R"("response:header:NAME", "uuid", and )"
+                                R"("response:header:NAME", "uuid", "template:TEXT" with {id} )"
+                                R"(or {uuid}, and )"
                                 R"("captured:NAME" for a capture in its "steps")");
     } else if (without_id_pattern(endpoint.id) != endpoint.id) {
         if (auto const problem = line_pattern_problem(endpoint.id); !problem.empty())

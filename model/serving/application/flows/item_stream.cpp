@@ -9,6 +9,7 @@
 #include "model/base/messages/produce.h"
 #include "model/base/messages/share_fetch.h"
 #include "model/base/observations/controller.h"
+#include "model/base/text/text_template.h"
 #include "model/scenario/input/passwords.h"
 #include "model/serving/application/flows/row_text.h"
 #include "model/serving/formats/program_text.h"
@@ -39,6 +40,7 @@ std::string unless_masked(std::string const& id)
 
 constexpr std::string_view response_location = "response:";
 constexpr std::string_view captured_location = "captured:";
+constexpr std::string_view template_location = "template:";
 
 // Header names are in lower case, because HTTP ignores their case.
 RecordInFile response_as_record(HttpCall const& call)
@@ -92,7 +94,10 @@ void ItemStream::on_call(HttpCall const& call)
         return;
     RecordInFile const source = reads_response ? response_as_record(call) : call.request;
     std::string id;
-    if (!endpoint_.id.starts_with(captured_location))
+    if (endpoint_.id.starts_with(template_location))
+        TextTemplate(endpoint_.id.substr(template_location.size()))
+            .write({.id = std::stoull(call.request.key.value_or("0"))}, id);
+    else if (!endpoint_.id.starts_with(captured_location))
         id = unless_masked(endpoint_.id == "uuid" ? call.uuid : location_.read(source));
     else if (auto const value = call.captured.find(endpoint_.id.substr(captured_location.size()));
              value != call.captured.end())
