@@ -249,8 +249,8 @@ void add_compose_database(ComposeService const& service, ServiceKind const& kind
     std::string_view const type = kind.type;
     DraftJson json{{"type", type}};
     if (type == "postgresql") {
-        std::string const user =
-            service.setting({"POSTGRES_USER", "POSTGRESQL_USERNAME"}, "postgres");
+        std::string const user = service.setting(
+            {"POSTGRES_USER", "POSTGRESQL_USERNAME", "POSTGRESQL_USER"}, "postgres");
         json["database"] = service.setting({"POSTGRES_DB", "POSTGRESQL_DATABASE"}, user);
         json["user"] = user;
     } else if (type == "mariadb") {
