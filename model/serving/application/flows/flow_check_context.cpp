@@ -4,9 +4,12 @@
 
 #include <fmt/format.h>
 
+#include "model/serving/application/flows/id_trail.h"
 #include "model/serving/formats/program_text.h"
 
 namespace odradek::kafka::serving {
+
+constexpr char const* missing_id_text = "(no ID)";
 
 std::string flow_time_text(sim::Instant time) { return check::to_ms(time - sim::Instant{}); }
 std::string flow_id_text(std::string const& id) { return printable_line(id, 64); }
@@ -66,9 +69,22 @@ check::Moment FlowCheckContext::write_time(FlowItem const& item) const
     return item.written;
 }
 
+// A program may respond with 2xx and an error message, one of whose words then stands for the ID.
+bool FlowCheckContext::is_message_word(FlowItem const& item) const
+{
+    auto const has_digit = [](std::string const& id) {
+        return id.find_first_of("0123456789") != std::string::npos;
+    };
+    return item.is_call() && flow.input.id.starts_with("response:value") && !has_digit(item.id) &&
+           !output.by_id().empty() && std::ranges::all_of(output.by_id(), [&](auto const& one) {
+               return has_digit(one.first);
+           });
+}
+
 std::string FlowCheckContext::name(FlowItem const& item) const
 {
-    return flow_id_text(flow.name) + " " + flow_id_text(item.id);
+    return flow_id_text(flow.name) + " " +
+           (is_message_word(item) ? missing_id_text : flow_id_text(item.id));
 }
 
 std::string FlowCheckContext::place(FlowItem const& item) const
@@ -97,7 +113,7 @@ std::string FlowCheckContext::list(Items const& items) const
     std::set<std::string_view> ids{items.front()->id};
     for (FlowItem const* const item : items)
         if (ids.insert(item->id).second && ids.size() <= shown)
-            text += ", " + flow_id_text(item->id);
+            text += ", " + (is_message_word(*item) ? missing_id_text : flow_id_text(item->id));
     return ids.size() <= shown ? text : fmt::format("{} and {} more", text, ids.size() - shown);
 }
 
@@ -154,9 +170,10 @@ void FlowCheckContext::report(LawId invariant, check::Violation found) const
 {
     found.signature = flow.name;
     if (check::Violation* const earlier = findings.verdicts.find(invariant, found.partition)) {
+        bool const is_listed = IdSearch(found.item_id).occurs_in(earlier->what);
         earlier->what += "; in another flow, " + found.what;
         // With a count of 0, the same inputs miss a later output.
-        if (found.count != 0 && found.parts.title != earlier->parts.title)
+        if (found.count != 0 && !is_listed && found.parts.title != earlier->parts.title)
             earlier->parts.quoted_lines.push_back("also " + found.parts.title);
         earlier->missing.insert(earlier->missing.end(), found.missing.begin(), found.missing.end());
     }

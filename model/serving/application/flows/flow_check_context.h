@@ -50,10 +50,11 @@ struct FlowCheckContext {
     // Database rows are only seen when queried, so a row uses the write time of another kind of
     // item with the same ID, if there is one.
     check::Moment write_time(FlowItem const& item) const;
-    std::string name(FlowItem const& item) const;    // "order 412"
-    std::string place(FlowItem const& item) const;   // "orders-1 offset 137", "the line `...`"
-    std::string origin(FlowItem const& item) const;  // The place, the time and the writer.
-    std::string list(Items const& items) const;      // "order 412, 413, 414, 415, 416 and 3 more"
+    bool is_message_word(FlowItem const& item) const;  // In the place of an ID.
+    std::string name(FlowItem const& item) const;      // "order 412"
+    std::string place(FlowItem const& item) const;     // "orders-1 offset 137", "the line `...`"
+    std::string origin(FlowItem const& item) const;    // The place, the time and the writer.
+    std::string list(Items const& items) const;        // "order 412, 413, 414, 415, 416 and 3 more"
     // "billed" for the output "billed {id}". Empty if the output suggests no verb.
     std::string output_verb() const;
     // A hint that the flow is declared wrongly. Empty if an output matches an input, or if no

@@ -44,6 +44,28 @@ bool is_exception_line(std::string_view line)
             type.find(".errors.") != std::string_view::npos);
 }
 
+// Frames are indented, except for Go's functions: "main.(*Relay).Panic(0x17, {0x2a})".
+bool is_stack_frame(std::string_view line)
+{
+    std::string_view const function = line.substr(0, line.find('('));
+    return line.find_first_of(" \t") == 0 ||
+           (line.ends_with(')') && function.find_first_of(" :") == std::string_view::npos &&
+            line.find("0x") != std::string_view::npos);
+}
+
+// A structured log line has its message among long fields such as a time and a caller.
+std::string message_of_log_line(std::string const& line)
+{
+    std::string text;
+    for (char const* const field :
+         {"message", "msg", "event", "error", "err", "error/message", "err/message"})
+        if (std::string const value =
+                IdLocation(fmt::format("json:/{}", field)).read({.value = line});
+            text.find(value) == std::string::npos)
+            text += (text.empty() ? "" : ": ") + value;
+    return text.empty() ? line : text;
+}
+
 }  // namespace
 
 IdSearch::IdSearch(std::string id) : id_(std::move(id))
@@ -139,8 +161,7 @@ std::string IdTrail::last_error(std::uint32_t client, sim::Instant from, sim::In
         // An exception is often followed by remarks, which are printed together with it.
         if (last != nullptr && last->time - entry->time > report_time)
             break;
-        // The frames of a stack trace are indented.
-        if (entry->text.find_first_of(" \t") == 0)
+        if (is_stack_frame(entry->text))
             continue;
         if (is_exception_line(entry->text))
             return printable_line(entry->text, shown_bytes);
@@ -150,7 +171,7 @@ std::string IdTrail::last_error(std::uint32_t client, sim::Instant from, sim::In
             }))
             last = &*entry;
     }
-    return last != nullptr ? printable_line(last->text, shown_bytes) : "";
+    return last != nullptr ? printable_line(message_of_log_line(last->text), shown_bytes) : "";
 }
 
 }  // namespace odradek::kafka::serving

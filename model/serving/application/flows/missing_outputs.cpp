@@ -255,7 +255,8 @@ void report_missing_outputs(FlowCheckContext& context, FlowCheckContext::Items c
         context.violation(count == 0 ? FlowCheckContext::Items{&first} : inputs,
                           output.at.time != sim::Instant{} ? output.at : last_seen, parts);
     violation.count = count;
-    add_clause(violation, describe_last_trace(context, first.id));
+    if (!context.is_message_word(first))
+        add_clause(violation, describe_last_trace(context, first.id));
     if (auto const letter = context.found_dead_letters.find(first.id);
         letter != context.found_dead_letters.end())
         add_clause(violation, fmt::format(R"(hint: it is in {}, which only failed inputs reach; )"

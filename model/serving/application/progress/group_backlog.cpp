@@ -125,8 +125,8 @@ StallSymptom symptom_of_stall(GroupBacklog const& backlog, sim::Instant stalled_
     if (std::max(stalled_since, backlog.unfetched.first_appended) + limit <= until)
         return {backlog.group->is_rebalancing
                     ? "its rebalance does not finish"
-                    : fmt::format("no running instance has fetched offset {}; it may have paused "
-                                  "the partition",
+                    : fmt::format("no running instance has fetched offset {}; its handler may "
+                                  "hang, or it may have paused the partition",
                                   backlog.unfetched.first.value),
                 backlog.last_write + limit / 2 > now, !backlog.group->is_rebalancing};
     if (backlog.commits_have_stopped && stalled_since + limit <= until)
