@@ -10,6 +10,7 @@ import re
 import shlex
 import string
 import uuid
+from urllib.parse import urlencode
 
 from harness import fixture, main
 from starter_flows_test import ORDER, RECORD, FlowCase
@@ -77,6 +78,23 @@ class Examples(FlowCase):
                 exact = json.loads(body, parse_float=str, parse_int=str)
                 self.assertEqual((exact["prices"], exact["note"]), (numbers, "1.10"), seed)
 
+    def test_ids_keep_their_form_in_a_query_or_form(self):
+        for seed in range(2 * EXAMPLES):
+            value, pattern = generated_id(random.Random(seed), (8 - seed) % len(ID_FIELDS))
+            text = urlencode({"lang": "en", "orderId": value, "count": 2})
+            options, source = [([f"localhost:8000/orders?{text}"], "head.split()[1]"),
+                               (["localhost:8000/orders", "-d", text], "text")][seed % 2]
+            handler = ("import re; from urllib.parse import parse_qs\n"
+                       f"order = parse_qs({source})['orderId'][0]\n"
+                       f"re.fullmatch({pattern!r}, order) and send(order)")
+            (location, _), = self.start("--request", shlex.join(["curl", *options]),
+                                        api=fixture("small_api", handler))
+            self.assertRegex(location, "^template:", (seed, value))
+        self.scenario["workloads"]["api"]["command"][-1] = handler.replace(
+            "and send", "and id > '4' and send")
+        code, run = self.run_scenario()
+        self.assertEqual((code, run["violations"][0]["name"]), (1, "output-missing"))
+
     def test_an_unchanged_example_keeps_its_numbers(self):
         body = '{"price": 0.1234567890123456789012, "total": 10.10}'
         handler = f"assert text == {body!r}; send(id); response = id"
@@ -112,6 +130,19 @@ if order['requestId'] == 'valid': kafka.produce('bills', 0, [(None, b'valid')])"
         self.assertEqual({output["topic"]: output["id"] for _, output in flows},
                          {"events": "json:/id", "x.y": "value", "tickets-v1": "json:/ticketId"})
 
+    def test_the_own_counter_of_a_consumer_is_no_serial_id(self):
+        count = "import __main__ as app; n = app.n = getattr(app, 'n', 0) + 1\n"
+        api = count + "response = json.dumps({'id': n}); send(response, 'a')"
+        # After a restart, the worker skips the orders that it has already handled.
+        worker = ("import os; path = os.environ['TMPDIR'] + '/' + value.hex()\n"
+                  "if not os.path.exists(path):\n"
+                  f"    {count}    kafka.produce('copies', 0, [(None, value)])\n"
+                  "    kafka.produce('audit', 0, [(None, b'{\"id\": %d}' % n)]); open(path, 'w')")
+        flows = self.start(*ORDER, api=fixture("small_api", api),
+                           worker=fixture("small_worker", worker, "copies", "audit"))
+        self.assertEqual({output["topic"] for _, output in flows}, {"orders", "copies"})
+        self.assertIn("it is another counter", str(self.scenario["_remarks"]))
+
     def test_an_input_is_named_by_a_singular_noun(self):
         nouns = {"platform.payload-status": "status", "api/v1/addresses": "address",
                  "createOrder": "order", "createorder": "order", "order-statuses": "status",
@@ -131,7 +162,8 @@ if order['requestId'] == 'valid': kafka.produce('bills', 0, [(None, b'valid')])"
             f"if id < '4': response = 'Oops! Order later'\nelse: {handler}")
         code, run = self.run_scenario()
         self.assertEqual(code, 1, run)
-        self.assertIn("Oops! Order later", run["violations"][0]["message"])
+        self.assertRegex(run["violations"][0]["message"],
+                         r"^order \(no ID\) got HTTP 201 with the text `Oops! Order later`")
 
 
 class FailingOperations(FlowCase):

@@ -9,13 +9,18 @@
 
 namespace odradek::cli {
 
-void ExampleIds::on_probe(FlowInput const& input, Probe const& probe)
+void ExampleIds::on_probe(ExampleIdLocations const& locations, FlowInput const& input,
+                          Probe const& probe)
 {
     ValuesByField const fields = values_by_field(input.items);
     ValuesByField ids;
-    for (std::string const& pointer : pointers_)
-        if (auto const field = fields.find("json:" + pointer); field != fields.end())
-            ids.insert(*field);
+    for (auto const& [name, location] : locations) {
+        names_.insert(name);
+        // In a record, a parameter is a word within the value's text.
+        for (auto const& field : fields)
+            if (field.first == location || field.first.ends_with(name + "={id}"))
+                locations_.insert(ids.insert(field).first->first);
+    }
     was_sent_ |= !input.items.empty();
     for (ProbedStore const& store : probe.stores)
         if (bool const is_topic = store.service.empty();
@@ -31,14 +36,14 @@ void ExampleIds::review(std::vector<ProposedFlow>& flows, bool follows_other_fie
     for (ProposedFlow const& flow : flows)
         if (flow.source.empty())
             followed.insert(flow.json["input"].value("id", ""));
-    if (pointers_.empty() || std::ranges::any_of(pointers_, [&](std::string const& pointer) {
-            return followed.contains("json:" + pointer);
+    if (names_.empty() || std::ranges::any_of(locations_, [&](std::string const& location) {
+            return followed.contains(location);
         }))
         return;
     draft.remark(fmt::format(
         "With a new value for each input, the example's {} {}{}. If a program rejects such values, "
         "write a valid form in the example, as in ORD-{{id:000000}}.",
-        fmt::join(pointers_, " and "),
+        fmt::join(names_, " and "),
         !was_sent_         ? "was not accepted"
         : reached_.empty() ? "reached no topic or table"
                            : fmt::format("reached only the {}", fmt::join(reached_, " and the ")),

@@ -2,21 +2,22 @@
 // may ignore an input whose ID it rejects, and still store another field, such as a category.
 #pragma once
 
+#include "tools/cli/commands/test/starter/example_input.h"
 #include "tools/cli/commands/test/starter/flow_proposal.h"
 
 namespace odradek::cli {
 
 class ExampleIds {
 public:
-    explicit ExampleIds(std::vector<std::string> pointers) : pointers_(std::move(pointers)) {}
-
-    void on_probe(FlowInput const& input, Probe const& probe);  // In which the IDs were unique.
+    // Call for each probe in which these IDs were unique.
+    void on_probe(ExampleIdLocations const& locations, FlowInput const& input, Probe const& probe);
     // If the flows follow a field that is no ID, they stop counting as checks of the consumers.
     void review(std::vector<ProposedFlow>& flows, bool follows_other_field,
                 ScenarioDraft& draft) const;
 
 private:
-    std::vector<std::string> pointers_;
+    std::set<std::string> names_;
+    std::set<std::string> locations_;
     bool was_sent_{false};
     std::set<std::string> reached_;  // Such as "topic orders".
 };

@@ -19,19 +19,54 @@ namespace {
 
 constexpr std::size_t max_other_fields = 4;
 
-// Templates of a query string or form: unchanged, then with {uuid} for each textual value in turn.
-std::vector<ExampleVariant> marked_parameters(std::string const& text)
+std::string id_name_pattern(std::string const& noun)
 {
-    static importer::Pattern const parameter(R"(=([^&{]*[A-Za-z][^&{]*)(?:&|$))");
-    static importer::Pattern const part(R"("\r\n\r\n([^\r{]*[A-Za-z][^\r{]*)\r\n--)");
-    importer::Pattern const& value = text.starts_with("--") ? part : parameter;
-    std::vector<ExampleVariant> texts(1, {text});
-    for (std::string_view rest = text; auto const found = value.consume(rest);)
-        if (texts.size() <= max_other_fields)
-            texts.push_back({std::string{text}.replace(
-                static_cast<std::size_t>((*found)[1].data() - text.data()), (*found)[1].size(),
-                "{uuid}")});
-    return texts;
+    return fmt::format(
+        "{0}|(?:{0}|event|message|request|correlation|transaction|idempotency|external)?"
+        "(?:id|uuid|key|number|ref|reference)|email|username",
+        noun);
+}
+
+// The variants of a query string or form, in the order of marked_bodies().
+std::vector<ExampleVariant> marked_parameters(std::string const& text, std::string const& noun)
+{
+    static importer::Pattern const parameter(R"(([\w.-]*)=([^&{]+)(?:&|$))");
+    static importer::Pattern const part(R"re(([\w.-]*)"\r\n\r\n([^\r{]+)\r\n--)re");
+    static importer::Pattern const letter("[A-Za-z]");
+    importer::Pattern const id_name(id_name_pattern(noun));
+    bool const is_multipart = text.starts_with("--");
+    std::vector<ExampleVariant> ids;
+    std::vector<ExampleVariant> others;
+    for (std::string_view rest = text;
+         auto const found = (is_multipart ? part : parameter).consume(rest);) {
+        std::string const name{(*found)[1]};
+        std::string const value{(*found)[2]};
+        auto const with = [&](std::string const& mark) {
+            return std::string{text}.replace(
+                static_cast<std::size_t>((*found)[2].data() - text.data()), value.size(), mark);
+        };
+        // An escape such as %40 stays, with the text after it.
+        std::size_t const end =
+            is_multipart ? value.size() : std::min(value.find('%'), value.size());
+        std::optional<std::string> mask = marked_in_place(value.substr(0, end));
+        if (mask)
+            mask->append(value, end);
+        if (mask && id_name.matches(plain_field_name(name))) {
+            ids.push_back({with(*mask), {{name, call_location(*mask)}}});
+            if (mask != "{uuid}" && letter.occurs_in(value))
+                ids.push_back({with("{uuid}"), {{name, "uuid"}}});
+        } else if (mask && plain_field_name(name).ends_with("id")) {
+            others.insert(others.begin(), {with(*mask)});
+        } else if (letter.occurs_in(value)) {
+            others.push_back({with("{uuid}")});
+        }
+    }
+    ids.resize(std::min(ids.size(), max_other_fields));
+    ids.push_back({text});
+    ids.insert(ids.end(), others.begin(),
+               others.begin() +
+                   static_cast<std::ptrdiff_t>(std::min(others.size(), max_other_fields)));
+    return ids;
 }
 
 // A parsed document holds a number's text as a string with this prefix, which is in JSON's syntax.
@@ -191,17 +226,19 @@ std::vector<ExampleVariant> marked_bodies(std::string const& body, std::string c
 {
     static importer::Pattern const free_text("content|text|message|msg|title|comment");
     static importer::Pattern const category("status|state|type|action|category");
-    importer::Pattern const id_field_name(fmt::format(
-        "{0}|(?:{0}|event|message|request|correlation|transaction|idempotency|external)?"
-        "(?:id|uuid|key|number|ref|reference)|email|username",
-        noun));
+    static importer::Pattern const bare_id(R"re("?([\w.-]*\d[\w.-]*)"?)re");
+    importer::Pattern const id_field_name(id_name_pattern(noun));
     DraftJson const json = parse_shallow_json(body);
     if (has_marks(body))
         return {ExampleVariant{body_template(body)}};
     if (!json.is_structured() && importer::contains_one_of(body, {"=", "{", "<"}))
-        return marked_parameters(with_literal_braces(body));
-    if (!json.is_structured())
-        return {ExampleVariant{body}, ExampleVariant{json.is_string() ? "\"{uuid}\"" : "{uuid}"}};
+        return marked_parameters(with_literal_braces(body), noun);
+    if (!json.is_structured()) {
+        auto const word = bare_id.match(body);
+        std::string const mark =
+            marked_in_place(word ? std::string{(*word)[1]} : "").value_or("{uuid}");
+        return {ExampleVariant{body}, ExampleVariant{json.is_string() ? '"' + mark + '"' : mark}};
+    }
     ItemFields fields;
     add_json_fields("", body, fields);
     std::vector<std::string> ids;
@@ -225,11 +262,14 @@ std::vector<ExampleVariant> marked_bodies(std::string const& body, std::string c
             {body_with_marks(body, {pointer}, is_id ? IdForm::in_place : IdForm::with_counter)});
     };
     if (!ids.empty()) {
+        ExampleIdLocations locations;
+        for (std::string const& pointer : ids)
+            locations[pointer] = "json:" + pointer;
         // A program may check a part that only looks variable, such as the word in "order123".
         for (IdForm const form : {IdForm::in_place, IdForm::with_counter})
             if (DraftJson const text = body_with_marks(body, ids, form);
                 bodies.empty() || bodies.back().text != text)
-                bodies.push_back({text, ids});
+                bodies.push_back({text, locations});
     } else if (auto const text = std::ranges::find_if(
                    others, [](auto& entry) { return free_text.matches(plain_field_name(entry)); });
                text != others.end()) {
@@ -242,9 +282,9 @@ std::vector<ExampleVariant> marked_bodies(std::string const& body, std::string c
     return bodies;
 }
 
-std::vector<ExampleVariant> marked_paths(std::string const& path)
+std::vector<ExampleVariant> marked_paths(std::string const& path, std::string const& noun)
 {
-    return has_marks(path) ? std::vector<ExampleVariant>(1, {path}) : marked_parameters(path);
+    return has_marks(path) ? std::vector<ExampleVariant>(1, {path}) : marked_parameters(path, noun);
 }
 
 // Captures a value of an earlier response. "token" also finds access_token or a login's whole body,

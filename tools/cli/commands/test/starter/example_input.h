@@ -12,10 +12,12 @@ std::string item_noun(std::string_view path_or_topic);
 
 std::string singular_noun(std::string const& word);
 
+// The example's IDs: the JSON pointer or parameter name of each, with its location in a flow.
+using ExampleIdLocations = std::map<std::string, std::string>;
+
 struct ExampleVariant {
-    DraftJson text;  // The template of the body or path.
-    // The JSON pointers of the example's IDs, if this variant makes them unique.
-    std::vector<std::string> ids{};
+    DraftJson text;            // The template of the body or path.
+    ExampleIdLocations ids{};  // If this variant makes them unique.
 };
 
 // Variants of a body, in the order in which to try them: with its IDs or its text made unique,
@@ -23,7 +25,7 @@ struct ExampleVariant {
 // unknown product ID. A body that has {id} or {uuid} is the only result.
 std::vector<ExampleVariant> marked_bodies(std::string const& body, std::string const& noun);
 // Likewise for a path, whose query may carry the item.
-std::vector<ExampleVariant> marked_paths(std::string const& path);
+std::vector<ExampleVariant> marked_paths(std::string const& path, std::string const& noun);
 DraftJson body_template(std::string const& body);  // The body as a template, without added marks.
 
 // Builds an HTTP workload from its requests, in their order.

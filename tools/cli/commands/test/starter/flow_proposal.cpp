@@ -200,6 +200,11 @@ private:
             result_.remarks.push_back(fmt::format(
                 "The {} has no flow: its {} equals the input's {}, but may be another counter.",
                 label, match.output, match.input));
+        } else if (!is_complete && match.is_unnamed_counter && probe_.has_restarts) {
+            result_.remarks.push_back(fmt::format(
+                "The {} has no flow: its {} equals the input's {} only until its writer restarts, "
+                "so it is another counter, or the restart loses inputs.",
+                label, match.output, match.input));
         } else if (!is_complete) {
             result_.has_partial_output = true;
             result_.partial_stores.push_back(store.name);
@@ -209,6 +214,9 @@ private:
         } else if (is_topic) {
             add(label, match.input, topic_endpoint(store, match.output, sent_ids(match.input)));
             mark_writer_as_checked(store);
+            for (std::string const& consumer : result_.flows.back().consumers)
+                if (match.is_unnamed_counter && !probe_.writers.is_receiver(consumer))
+                    result_.counting_consumers.insert(consumer);
         } else if (probe_.writers.is_cleaned_up(store)) {
             result_.remarks.push_back(fmt::format(
                 "The {} has no flow, because a program deletes its older rows.", label));

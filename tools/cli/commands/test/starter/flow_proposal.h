@@ -27,6 +27,8 @@ struct ProposedFlows {
     bool has_partial_output{false};    // An output has only some of the IDs, or of their updates.
     bool needs_unconsumed{false};  // Only Probe::unconsumed would show some work of the consumers.
     std::vector<std::string> partial_stores{};  // The topics and tables with only some of the IDs.
+    // The consumers whose output was matched by a counter that may be their own.
+    std::set<std::string> counting_consumers{};
 };
 
 ProposedFlows propose_flows(FlowInput const& input, Probe const& probe, ScenarioDraft const& draft);

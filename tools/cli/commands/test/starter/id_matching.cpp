@@ -28,6 +28,19 @@ bool is_named_like_id(std::string const& location, std::string const& noun)
     return !location.starts_with("response:") || usual.matches(name) || name == noun;
 }
 
+bool is_generic_field_name(std::string const& name)
+{
+    return name == "id" || name == "key" || name == "value";
+}
+
+// True if the name of the output field refers to the input.
+bool names_input(FieldMatch const& match, FlowInput const& input)
+{
+    std::string const to = name_of_id_field(match.output);
+    return to == input.noun || to == input.noun + "id" ||
+           (to == name_of_id_field(match.input) && !is_generic_field_name(to));
+}
+
 // Rates the evidence that an input field and an output field hold the same ID. Any two counters
 // agree until a fault separates them, so small numbers also need matching names.
 int match_score(FieldMatch const& match, FieldValues const& ids, FlowInput const& input,
@@ -36,17 +49,16 @@ int match_score(FieldMatch const& match, FieldValues const& ids, FlowInput const
     static importer::Pattern const serial(R"(\d{1,7})");
     std::string const from = name_of_id_field(match.input);
     std::string const to = name_of_id_field(match.output);
-    bool const is_generic = to == "id" || to == "key" || to == "value";
-    bool const is_named =
-        to == input.noun || to == input.noun + "id" || (to == from && !is_generic);
+    bool const is_generic = is_generic_field_name(to);
+    bool const is_named = names_input(match, input);
     // Each table has its own counter, but a record's "id" or key usually names its subject.
     bool const names_subject =
         store.service.empty()
             ? is_generic || to == item_noun(store.name) + "id"
             : is_generic && singular_noun(plain_field_name(store.name)) == input.noun;
     bool const is_counter = is_small_counter(ids);
-    bool const counts_items = from == "id" || from == "key" || from == "value" ||
-                              from.starts_with(input.noun) || from == to;
+    bool const counts_items =
+        is_generic_field_name(from) || from.starts_with(input.noun) || from == to;
     if (is_counter && !counts_items)  // Such as the eventId beside an orderId.
         return 0;
     if (is_counter && !is_named && !names_subject)
@@ -114,6 +126,7 @@ FieldMatch best_field_match(ValuesByField const& ids, FlowInput const& input,
                 continue;
             FieldMatch match{location, column, found.size()};
             match.score = match_score(match, wanted, input, store);
+            match.is_unnamed_counter = is_small_counter(wanted) && !names_input(match, input);
             if (rank(match) > rank(best))
                 best = match;
         }

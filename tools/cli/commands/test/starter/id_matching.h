@@ -9,7 +9,8 @@ struct FieldMatch {
     std::string input;
     std::string output;
     std::size_t found{0};
-    int score{0};  // 0 if the fields may be two independent counters.
+    int score{0};                    // 0 if the fields may be two independent counters.
+    bool is_unnamed_counter{false};  // Small numbers in a field such as "id", which any may have.
 };
 
 // The input fields that could be an item's ID, with their values.

@@ -77,6 +77,7 @@ struct Probe {
     std::vector<ProbedStore> stores;
     // A probe whose fetches were dropped, if one was needed.
     std::shared_ptr<Probe const> unconsumed;
+    bool has_restarts{false};  // Of consumers between two inputs, which resets their own counters.
     StoreWriters writers;
     std::vector<FailingOperation> failing_operations;
     std::map<std::string, std::int32_t> requested_partitions;  // In CreateTopics, by topic.

@@ -213,18 +213,26 @@ private:
                               std::int64_t seconds)
     {
         constexpr int max_probes = 10;
+        constexpr std::int64_t session_timeout = 45;
         for (int count = 0; count < max_probes; ++count) {
-            DraftJson json = short_draft(seconds + extra_wait_);
+            DraftJson json =
+                short_draft(seconds + extra_wait_ + (restarted_.empty() ? 0 : session_timeout));
             if (!input.is_null())
                 (json["workloads"][sender_] = scheduled(input))["stop"] = after_start(seconds / 4);
             // The example may refer to the ID that an earlier request gets first.
             if (input.contains("target") && follows_ids_)
                 add_sequence_program(json, after_start(example_.requests.size() == 1 ? -2 : 2));
-            std::string const prefix = count != 0         ? "again, with a completed system: "
-                                       : extra_wait_ != 0 ? "with a longer wait: "
-                                                          : "";
+            for (std::string const& name : restarted_)
+                json["timeline"].push_back({{"at", after_start(seconds / 8)},
+                                            {"do", "bounce"},
+                                            {"target", "client:" + name}});
+            std::string const prefix = count != 0            ? "again, with a completed system: "
+                                       : !restarted_.empty() ? "with a restart: "
+                                       : extra_wait_ != 0    ? "with a longer wait: "
+                                                             : "";
             try {
                 found_.probe = probe(prefix + subject, json, 1);
+                found_.probe.has_restarts = !restarted_.empty();
             } catch (UserError const& error) {
                 if (count == 0 || !withdraw_migrations(draft_, error))
                     throw;
@@ -290,13 +298,19 @@ private:
             importer::contains_one_of(request.path + body.value_or(""), {"{id}"});
         std::string const noun = item_noun(request.path);
         try_variants(
-            body ? marked_bodies(*body, noun) : marked_paths(caller_.last_path()),
+            body ? marked_bodies(*body, noun) : marked_paths(caller_.last_path(), noun),
             body ? body_template(*body) : DraftJson(caller_.last_path()),
             [&](DraftJson const& marked) {
                 FlowInput input{noun, {{"http", sender_}}, {}};
                 call(request, {{body ? "body" : "path", marked}}, 60);
+                // The members of a JSON body are fields already.
+                std::string const text = marked.is_string() ? marked.get<std::string>() : "";
+                std::string const texts =
+                    (body ? caller_.last_path() : "") + " " +
+                    (text.starts_with("{\"") || text.starts_with('[') ? "" : text);
                 for (ProbedCall probed : found_.probe.calls) {
                     probed.fields.merge(probed.texts);
+                    probed.fields.merge(masked_values(texts, std::stoull(probed.fields["key"])));
                     if (!needs_key)
                         probed.fields.erase("key");
                     (probed.has_succeeded() ? input.items : input.others).push_back(probed.fields);
@@ -396,7 +410,7 @@ private:
             remarks = proposed.remarks;
             chosen = marked;
         };
-        ExampleIds ids(variants.front().ids);
+        ExampleIds ids;
         for (ExampleVariant const& variant : variants) {
             DraftJson const& marked = variant.text;
             bool const is_extra = !best.flows.empty() && variant.ids.empty();
@@ -411,8 +425,12 @@ private:
                 if (!proposed.has_partial_output)
                     draft_.json["application"]["drain"] = "15m";
             }
+            if (!proposed.counting_consumers.empty() && restarted_.empty()) {
+                restarted_ = proposed.counting_consumers;
+                proposed = propose(input = send(marked));
+            }
             if (!variant.ids.empty())
-                ids.on_probe(input, found_.probe);
+                ids.on_probe(variant.ids, input, found_.probe);
             if (proposed.flows.size() > best.flows.size() || marked == unchanged)
                 keep(marked, proposed);
             if (is_extra ||
@@ -454,9 +472,10 @@ private:
     ProgramArguments arguments_;
     bool is_quiet_;
     SlowRunListener slow_run_printer_{is_quiet_ ? nullptr : make_slow_run_printer()};
-    std::string sender_;          // The name of the example's workload.
-    std::int64_t start_{0};       // The time of the first input, in seconds.
-    std::int64_t extra_wait_{0};  // For the outputs of a slow consumer, in seconds.
+    std::string sender_;               // The name of the example's workload.
+    std::int64_t start_{0};            // The time of the first input, in seconds.
+    std::int64_t extra_wait_{0};       // For the outputs of a slow consumer, in seconds.
+    std::set<std::string> restarted_;  // During the inputs of a probe.
     std::set<std::string> printed_failures_;
     bool follows_ids_{false};  // The probes have reached the last request.
     ExampleCaller caller_;

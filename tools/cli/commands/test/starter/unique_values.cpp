@@ -1,4 +1,6 @@
 #include "tools/cli/commands/test/starter/unique_values.h"
+#include "model/base/text/encodings.h"
+#include "model/base/text/text_template.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -81,6 +83,23 @@ std::string marked_with_counter(std::string text)
     return uuid.matches(text)     ? "{uuid}"
            : digits.matches(text) ? "7300{id}"
                                   : text.insert(std::min(text.find('@'), text.size()), "{id}");
+}
+
+std::string call_location(std::string const& marked)
+{
+    return marked == "{uuid}" ? "uuid" : "template:" + kafka::percent_decoded(marked);
+}
+
+std::map<std::string, std::string> masked_values(std::string_view marked, std::uint64_t id)
+{
+    static importer::Pattern const word(
+        R"((?:[\w.:@-]|%40|%3[aA])*\{id:[0aA._-]{2,}\}(?:[\w.:@-]|%40|%3[aA])*)");
+    std::map<std::string, std::string> values;
+    while (auto const found = word.consume(marked))
+        if (std::string const text{found->front()}; !values.contains(call_location(text)))
+            kafka::TextTemplate(kafka::percent_decoded(text))
+                .write({.id = id}, values[call_location(text)]);
+    return values;
 }
 
 }  // namespace odradek::cli

@@ -1,6 +1,8 @@
 // Turns a value of the user's example into a template that gives each item a value of its own.
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -16,5 +18,11 @@ std::optional<std::string> marked_in_place(std::string const& id);
 
 // Keeps the form of a number, UUID or address, but appends a counter to any other text.
 std::string marked_with_counter(std::string text);
+
+// The location with which a flow reads this marked value of a call: "uuid" or "template:TEXT".
+std::string call_location(std::string const& marked);
+
+// The values that the masks in a path, form or text have in the call with this {id}, by location.
+std::map<std::string, std::string> masked_values(std::string_view marked, std::uint64_t id);
 
 }  // namespace odradek::cli
