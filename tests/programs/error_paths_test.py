@@ -202,6 +202,16 @@ class Causes(Case):
         cell = self.cells[SEND_FAILS]
         self.assertEqual((cell["reaction"], cell["errorLine"]), ("gave-up", "db.BusyError: no"))
 
+    def test_a_finding_begins_with_its_own_row_and_has_the_message_of_a_structured_line(self):
+        line = json.dumps({"caller": "x" * 300, "level": "error", "msg": "lost", "err": "closed"})
+        self.scenario["topics"]["events"] = self.scenario["topics"]["bills"]
+        handler = (f"{CORRECT}; globals().get('skips') or send('events')\n"
+                   f"skips = not send('parked') and not print({line!r})")
+        self.table(1, handler, only=[PARKED_FAILS])
+        cell = self.cells[PARKED_FAILS]
+        self.assertEqual((cell["dropped"], cell["errorLine"]),
+                         (["app:produce-parked", "app:produce-events"], "lost: closed"))
+
 
 class Doubt(Case):
     def test_an_unreached_cell_is_inconclusive_until_it_is_accepted(self):
@@ -233,9 +243,20 @@ class Doubt(Case):
 
     def test_an_unchecked_program_is_inconclusive_until_it_is_accepted(self):
         self.scenario["tags"] = ["unchecked:app"]
-        self.assertEqual(self.table(2, CORRECT, only=[SEND_FAILS]), {SEND_FAILS: "unchecked"})
+        commit = "app:commit-billing:response-lost"
+        self.assertEqual(self.table(2, CORRECT, only=[SEND_FAILS, commit]),
+                         {SEND_FAILS: "survived", commit: "unchecked"})
         self.assertEqual([gap["name"] for gap in self.paths["gaps"]], ["unchecked:app"])
         self.table(0, CORRECT, only=[SEND_FAILS], options=["--accept", "unchecked:app"])
+
+    def test_a_late_recovery_passes_only_if_new_inputs_succeeded(self):
+        self.application["drain"] = "200s"
+        handler = ("if not send('bills'):\n    globals().get('slept') or time.sleep(290)\n"
+                   f"    slept = True; {CORRECT}")
+        self.table(0, handler, only=[SEND_FAILS])
+        self.scenario["workloads"]["shop"]["records"] = self.document["results"][0]["flows"][0][
+            "inputs"] - 5
+        self.assertEqual(self.table(2, handler, only=[SEND_FAILS]), {SEND_FAILS: "unchecked"})
 
     def test_omitted_steps_and_expectations_are_named(self):
         self.scenario["timeline"] = [{"every": "10s", "do": "elect-leaders"}]

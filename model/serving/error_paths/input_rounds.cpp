@@ -97,6 +97,13 @@ bool TestedSystem::is_blocked(sim::Instant since) const
     });
 }
 
+bool TestedSystem::is_working(sim::Instant since) const
+{
+    return std::ranges::all_of(outcomes_since(*this, since), [](auto const& counts) {
+        return counts.total() != 0 && !has_failed_input(counts);
+    });
+}
+
 void InputRounds::send(TestedSystem const& system, std::uint64_t inputs)
 {
     std::optional<Rate> rate;

@@ -24,6 +24,8 @@ struct TestedSystem {
     std::uint64_t failed_inputs(sim::Instant since) const;
     // True if a flow or an HTTP workload has had inputs, but no success.
     bool is_blocked(sim::Instant since) const;
+    // True if each flow and HTTP workload has had inputs, and all have succeeded.
+    bool is_working(sim::Instant since) const;
 };
 
 class InputRounds {

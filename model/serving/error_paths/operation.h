@@ -36,6 +36,7 @@ struct ProgramOperation {
     std::vector<std::uint64_t> contents{0};  // A hash of the request, or of each of its records.
     TransactionRole role{};
     std::string server{"Kafka"};
+    std::uint64_t sql_transaction{0};  // Its number on the connection, for a write or its COMMIT.
 
     bool is_group_commit() const { return kind == Kind::commit && role == TransactionRole::none; }
     bool is_connection() const { return kind >= Kind::service_connection; }

@@ -71,34 +71,58 @@ Interception OperationFaults::on_request(ProgramContext const& context, ProgramE
 void OperationFaults::count_successes(std::string const& program, ProgramExchange const& request,
                                       Interception decision, bool is_continuation)
 {
-    ProgramOperations passed;
+    PassedRequest passed;
     for (ProgramOperation const& operation : request.operations) {
         // A broker refuses only the records for the failing topic.
         bool const is_other_topic = decision == Interception::refuse && !request.link.is_stream &&
                                     !refuses({program, operation.name});
-        if (!operation.is_connection() && (decision == Interception::pass || is_other_topic)) {
-            successes_.add(program, request.client, operation);
-            passed.push_back(operation);
-        }
+        if (operation.is_connection() || (decision != Interception::pass && !is_other_topic))
+            continue;
+        passed.operations.push_back(operation);
+        if (operation.sql_transaction != 0)
+            continue_transaction(request.link, operation, passed.counted);
+        else
+            passed.counted.push_back(operation);
     }
+    for (ProgramOperation const& operation : passed.counted)
+        successes_.add(program, request.client, operation);
     // The rest of a request, such as its body, can follow in a separate write.
-    if (request.link.is_stream && (!passed.empty() || !is_continuation))
+    if (request.link.is_stream && (!passed.operations.empty() || !is_continuation))
         latest_[request.link] = std::move(passed);
+}
+
+// The writes of an SQL transaction count with its COMMIT.
+void OperationFaults::continue_transaction(ProgramLink link, ProgramOperation const& operation,
+                                           ProgramOperations& committed)
+{
+    ProgramOperations& writes = uncommitted_[link];
+    if (!writes.empty() && writes.front().sql_transaction != operation.sql_transaction)
+        writes.clear();  // They were rolled back.
+    writes.push_back(operation);
+    if (operation.kind == ProgramOperation::Kind::uncommitted_write)
+        return;
+    committed.insert(committed.end(), writes.begin(), writes.end());
+    writes.clear();
 }
 
 void OperationFaults::on_rows(std::string const& program, ProgramLink link, std::uint64_t rows)
 {
     if (auto const found = latest_.find(link); found != latest_.end())
-        for (ProgramOperation const& operation : found->second)
+        for (ProgramOperation const& operation : found->second.operations)
             successes_.add_rows({program, operation.name}, rows);
 }
 
 void OperationFaults::on_error(ProgramContext const& context, ProgramExchange const& response)
 {
     std::string const& program = program_of_client(context.cluster, response.client);
-    for (ProgramOperation const& operation :
-         response.link.is_stream ? std::exchange(latest_[response.link], {}) : response.operations)
+    PassedRequest const failed = response.link.is_stream ? std::exchange(latest_[response.link], {})
+                                                         : PassedRequest{{}, response.operations};
+    for (ProgramOperation const& operation : failed.counted)
         successes_.remove(program, response.client, operation);
+    for (ProgramOperation const& operation : failed.operations)
+        if (operation.kind == ProgramOperation::Kind::uncommitted_write &&
+            !uncommitted_[response.link].empty())
+            uncommitted_[response.link].pop_back();
 }
 
 Interception OperationFaults::intercept(ProgramContext const& context, Aimed& aimed,
@@ -168,6 +192,7 @@ void OperationFaults::on_closed(ProgramLink link, OperationFault fault)
             if (auto const found = usage_.find(key); found != usage_.end())
                 found->second.met.insert(fault);
     latest_.erase(link);
+    uncommitted_.erase(link);
     pending_.erase(link);
     silenced_.erase(link);
 }

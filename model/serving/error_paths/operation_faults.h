@@ -105,18 +105,26 @@ public:
     void learn_forms(std::uint64_t inputs);
 
 private:
+    struct PassedRequest {
+        ProgramOperations operations;
+        ProgramOperations counted;  // As successes.
+    };
+
     Interception intercept(ProgramContext const& context, Aimed& aimed,
                            ProgramExchange const& request, ProgramOperation const& operation);
     Interception silence(ProgramLink link, sim::Instant until = sim::Instant::never());
     void count_successes(std::string const& program, ProgramExchange const& request,
                          Interception decision, bool is_continuation);
+    void continue_transaction(ProgramLink link, ProgramOperation const& operation,
+                              ProgramOperations& committed);
 
     bool is_counting_;
     OperationNames names_;
     SuccessCounts successes_;
     std::map<Key, Usage> usage_;
     std::size_t last_order_{0};
-    std::map<ProgramLink, ProgramOperations> latest_;  // On each stream.
+    std::map<ProgramLink, PassedRequest> latest_;  // On each stream.
+    std::map<ProgramLink, ProgramOperations> uncommitted_;
     std::map<ProgramLink, std::set<Key>> pending_;
     std::vector<Aimed> aimed_;
     std::map<ProgramLink, sim::Instant> silenced_;  // With the time to close them.

@@ -108,8 +108,10 @@ void SqlSession::end_transaction(ProgramOperations& found)
 {
     is_in_transaction_ = false;
     if (auto const first = std::exchange(first_write_, {}))
-        found.push_back(
-            {"COMMIT of " + first->name, ProgramOperation::Kind::write, false, first->form});
+        found.push_back({.name = "COMMIT of " + first->name,
+                         .kind = ProgramOperation::Kind::write,
+                         .form = first->form,
+                         .sql_transaction = transactions_});
 }
 
 void SqlSession::execute_one(std::span<std::string const> words, ProgramOperations& found)
@@ -132,6 +134,7 @@ void SqlSession::execute_one(std::span<std::string const> words, ProgramOperatio
         if (operation->kind == ProgramOperation::Kind::write &&
             (is_in_transaction_ || !has_autocommit_)) {
             operation->kind = ProgramOperation::Kind::uncommitted_write;
+            operation->sql_transaction = first_write_ ? transactions_ : ++transactions_;
             first_write_ = first_write_.value_or(*operation);
         }
         found.push_back(*std::move(operation));

@@ -22,6 +22,7 @@ private:
     bool is_in_transaction_{false};
     bool has_autocommit_{true};
     std::optional<ProgramOperation> first_write_;  // Of the open transaction.
+    std::uint64_t transactions_{0};                // Those with a write.
 };
 
 }  // namespace odradek::kafka::serving

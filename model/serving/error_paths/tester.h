@@ -30,6 +30,8 @@ public:
     void stop(ProgramContext const& context);  // Heals the current fault.
     bool awaits_recovery() const;              // From the fault of the current cell.
     void on_drain_end(TestedSystem const& system);
+    // Whether inputs after the last fault have succeeded, even if only in the drain phase.
+    bool has_shown_recovery() const { return has_shown_recovery_; }
     bool has_finished() const { return stage_ == Stage::finished; }
 
     FaultPeriods with_own_faults(FaultPeriods periods) const;
@@ -100,11 +102,14 @@ private:
     OperationFaults::AttemptLimit attempt_limit_;
     bool has_hit_others_{false};  // The last fault has hit different requests.
     bool has_killed_{false};
+    bool has_shown_recovery_{false};
     std::optional<sim::Instant> queried_;  // During the current fault.
     check::Moment fault_end_;
     WorkAudit audit_;
     Shortfalls suspected_;  // In the first attempt at the current cell.
     unsigned control_rounds_{0};
+    std::uint64_t missing_work_{0};  // At the last check for late work.
+    sim::Duration longest_delay_{};  // Of late work.
     std::vector<std::pair<sim::Instant, sim::Instant>> earlier_faults_;  // Of repeated cells.
     Findings findings_;
     std::vector<Notice> notices_;

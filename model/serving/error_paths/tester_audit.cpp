@@ -157,23 +157,35 @@ ErrorPathTester::Shortfalls ErrorPathTester::shortfalls(TestedSystem const& syst
         });
     });
     std::ranges::stable_sort(found, {}, [&](WorkAudit::Shortfall const& one) {
-        return faults_.usage().at(one.key).order;
+        return std::pair{one.key != key_of(cells_[current_]), faults_.usage().at(one.key).order};
     });
     return found;
 }
 
-// A retry may still come, so the work gets as much time as the outputs of a flow.
+// A retry may still come, so the work gets as much time as the outputs of a flow. The repetition of
+// a fault needs only twice the time in which late work has ever arrived in this run.
 void ErrorPathTester::await_late_work(TestedSystem const& system)
 {
     ProgramContext const& context = system.context;
-    if (std::exchange(stage_, Stage::late_work) != Stage::late_work)
-        stage_begin_ = context.now();
+    constexpr sim::Duration least_wait = 32_s;
     Shortfalls const found = shortfalls(system);
+    std::uint64_t missing = 0;
+    for (WorkAudit::Shortfall const& one : found)
+        missing += one.expected - one.found;
+    if (std::exchange(stage_, Stage::late_work) != Stage::late_work) {
+        stage_begin_ = context.now();
+        missing_work_ = missing;
+    }
     sim::Duration const waited = context.now() - stage_begin_;
-    sim::Duration const rest = context.cluster.scenario().application.drain - waited;
+    if (std::exchange(missing_work_, missing) != missing)
+        longest_delay_ = std::max(longest_delay_, waited);
+    sim::Duration limit = context.cluster.scenario().application.drain;
+    if (!suspected_.empty() && control_rounds_ == 0)
+        limit = std::min(limit, least_wait + 2 * longest_delay_);
+    sim::Duration const rest = limit - waited;
     if (!found.empty() && rest > 0_s) {
         next_check_ = context.wake_after(std::min(std::max(waited, 1_s), rest));
-        if (waited >= 30_s)  // A dead letter can be a row.
+        if (waited >= least_wait / 2)  // A dead letter can be a row.
             context.emit(ExternalOutput::Kind::run_queries, 0);
     } else if (control_rounds_ != 0) {
         end_control(system, found);
@@ -303,6 +315,7 @@ void ErrorPathTester::on_drain_end(TestedSystem const& system)
 {
     if (!awaits_recovery() || !cells_[current_].dropped.empty())
         return;
+    has_shown_recovery_ = system.is_working(cells_[current_].end);
     Shortfalls found = shortfalls(system);
     found.insert(found.end(), suspected_.begin(), suspected_.end());
     if (!found.empty())

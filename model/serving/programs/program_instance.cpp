@@ -358,7 +358,7 @@ void ProgramInstance::add_notices(std::vector<Notice>& notices) const
             fmt::format("{} failed {}{}; it first ", name_,
                         occurrence_count_text(tolerated_failures_),
                         workload_->restarts_on_failure()
-                            ? ", which onFailure \"restart\" allows"
+                            ? ", which its onFailure allows"
                             : " while starting during an injected outage, and was restarted"),
             first_failure_);
         notices.push_back({.name = "program-restarted",

@@ -475,6 +475,8 @@ void ProgramPhases::describe(ClientObserver const& observer, ExternalResult& ext
         reason = observer.inconclusive_reason();
     if (reason.empty())
         reason = recovery_.describe(assessments_, notices);
+    if (error_paths_.has_shown_recovery())
+        std::erase_if(notices, [](Notice const& one) { return one.name == "recovery-not-tested"; });
     if (!reason.empty())
         notices.insert(notices.begin(), {.name = "programs-not-tested",
                                          .what = std::move(reason),

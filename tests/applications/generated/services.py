@@ -72,6 +72,7 @@ class Service:
     lines: list = field(default_factory=list)
     accepted: list = field(default_factory=list)
     has_batches: bool = False
+    only: list = field(default_factory=list)
 
     def source(self):
         loop = "serve(handle)" if self.is_api else f"consume(handle, {self.bug == 'early commit'})"
@@ -143,6 +144,16 @@ def batch_service(seed):
     return Service(False, "none", 1, bug, [line], has_batches=True)
 
 
+def transaction_service(seed):
+    """A redelivery repeats the first transaction, whose COMMIT must not stand for the second's."""
+    lines = [f"""insist(lambda: (sql("BEGIN"), sql(f"INSERT INTO history VALUES """
+             f"""({{key}}, '{step}')"), sql("COMMIT")))""" for step in STEPS[:2]]
+    if seed % 2:
+        lines[1] = UNSAFE["early marker"].replace("insist(lambda: OPERATION)", lines[1])
+    return Service(False, "none", 1, "early marker" if seed % 2 else "", [PARENT_ROW, *lines],
+                   only=["app:db-COMMIT-of-INSERT-history-#2:killed-before"])
+
+
 @dataclass
 class Sample:
     seeds: str
@@ -162,6 +173,7 @@ class Sample:
                     source.stem, "test", service.scenario(),
                     ["--error-paths", "--out", launcher.folder / source.stem,
                      *(f"--accept={row}" for row in service.accepted),
+                     *(f"--only={cell}" for cell in service.only),
                      "--env", "PYTHONPATH=" + os.pathsep.join(map(str, MODULES)),
                      "--env", f"PYTHONPYCACHEPREFIX={bytecode}"], [sys.executable, "-S", source])
                 codes["faulty" if service.bug else "correct"][code] += 1
@@ -179,7 +191,8 @@ class Sample:
 
 CASES = {"generated-services": Sample(os.environ.get("GENERATED_SERVICES", "1..200"), generate),
          "generated-sample": Sample("3..6", generate),
-         "generated-batches": Sample("1..4", batch_service)}
+         "generated-batches": Sample("1..4", batch_service),
+         "generated-transactions": Sample("1..2", transaction_service)}
 
 if __name__ == "__main__":
     print(generate(int(sys.argv[1])).source())

@@ -63,7 +63,8 @@ void RowStates::add_to(kafka::RunResult& result) const
         if (violation.name == "output-missing" && row != rows_.end())
             kafka::serving::add_clause(
                 violation, kafka::serving::printable_line(row->second, shown_bytes) +
-                               "; to accept that state, give the flow a \"deadLetter\" query");
+                               "; if that state marks a handled failure, and no new row has it, "
+                               "accept it with a \"deadLetter\" query in the flow");
     }
 }
 

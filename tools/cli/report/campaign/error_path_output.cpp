@@ -97,6 +97,9 @@ std::string harm_counts_text(ErrorPathTable const& table)
          {std::pair{CellHarm::loss, "with a loss"}, {CellHarm::stall, "with a stall"}})
         if (auto const count = std::ranges::count(table.cells, harm, &JudgedCell::harm); count != 0)
             parts.push_back(fmt::format("{} {}", count, label));
+    if (auto const count = std::ranges::count(table.cells, CellHarm::other, &JudgedCell::harm);
+        count != 0 && !parts.empty())
+        parts.push_back(fmt::format("{} with a crash or another violation", count));
     return parts.empty() ? "" : fmt::format(" ({})", fmt::join(parts, ", "));
 }
 
@@ -115,6 +118,10 @@ std::string cell_legend(ErrorPathTable const& table)
             return cell.result != CellResult::omitted && cell.occurrence != 1;
         }))
         add("#2", "The second such request or record for one input.");
+    if (std::ranges::count(table.cells, CellHarm::loss, &JudgedCell::harm) != 0)
+        add("FAIL", fmt::format("Work counts as lost if it is still missing {} after the fault. If "
+                                "a lease or timer retries it later, raise application.drain.",
+                                to_string(table.drain)));
     if (table.count(CellResult::dependent) != 0)
         add("same", "Not run: the program has already waited for ever for this server.");
     if (std::ranges::any_of(table.cells, survived_by_retrying))
@@ -125,8 +132,8 @@ std::string cell_legend(ErrorPathTable const& table)
     if (table.count(CellResult::not_run) != 0)
         add("-", table.count(CellResult::failed) == 0
                      ? "Not run."
-                     : "Not run: the table was stopped (see --keep-going), or it depends on a "
-                       "failed cell.");
+                     : "Not run: it depends on a failed cell, or the table was stopped by a limit, "
+                       "by Ctrl-C or for lack of --keep-going.");
     auto const stopped = std::ranges::count_if(table.cells, lacks_final_checks);
     if (stopped != 0)
         add("(ok)",
@@ -142,8 +149,9 @@ std::string cell_legend(ErrorPathTable const& table)
     text += unchecked_legend(table);
     for (ErrorPathTable::Gap const& gap : table.gaps)
         add("?", gap.name.starts_with(unchecked_tag)
-                     ? fmt::format("Not checked: {}. Add a flow, or pass --accept {}", gap.text,
-                                   shell_word(gap.name))
+                     ? fmt::format("Not checked: {}. Add a flow, or if the rows above are all "
+                                   "its work, pass --accept {}",
+                                   gap.text, shell_word(gap.name))
                      : fmt::format("{}: {}.", gap.name, gap.text));
     return text;
 }

@@ -22,6 +22,9 @@ namespace odradek::cli {
 
 namespace {
 
+constexpr char const* restart_hint =
+    R"(if it is meant to exit and be restarted, set "onFailure": "restart")";
+
 struct TestProblem {
     std::string name;
     std::string message;
@@ -135,8 +138,7 @@ std::string test_evidence_lines(RunRecord const& run, bool verbose)
         text += fmt::format("  rerun:   {}\n", sim::one_line(details.rerun_outcome));
     text += wrapped_message("  differs: ", details.first_difference);
     if (first.name == "program-failed")
-        text +=
-            "  note:    if it is meant to exit and be restarted, set \"onFailure\": \"restart\"\n";
+        text += fmt::format("  note:    {}\n", restart_hint);
     if (first.name == "program-failed" && !details.real_time)
         text += "  note:    programs inherit few environment variables; add one with --env NAME\n";
     return text;
@@ -159,10 +161,12 @@ std::pair<std::string, std::string> finding_group(kafka::ErrorPathCell const& ce
 {
     if (cell.fault >= kafka::OperationFault::killed_before)
         return {cell.program, cell.operation.ends_with(" connection") ? cell.name() : ""};
+    if (cell.fault == kafka::OperationFault::leader_lost)
+        return {cell.program, cell.fault_name()};
     if (is_waiting(cell))
         return {cell.program, cell.server + " hangs"};
     if (!cell.dropped.empty())
-        return {cell.program, cell.dropped.front()};
+        return {cell.program, std::ranges::min(cell.dropped)};
     bool const is_own = cell.operation.starts_with("produce ") || !cell.parent.empty();
     return {cell.program, is_own ? cell.operation : cell.server};
 }
@@ -184,8 +188,13 @@ std::string error_path_findings(CampaignResult const& result, std::size_t part, 
                 wrapped_message("  ", problem.parts.detail, problem.parts.quoted_lines);
         if (problem.message.find(cell->error_line) == std::string::npos)
             text += wrapped_message("  error:   ", cell->error_line);
-        for (std::string const& cause : test_details(*run).causes)
+        for (std::string const& cause : test_details(*run).causes) {
             text += wrapped_message("  cause:   ", cause);
+            if (cause.find(": acks-1,") != std::string::npos)
+                text += wrapped_message("  hint:    ", "set acks=all in the producer");
+        }
+        if (problem.name == "program-failed")
+            text += wrapped_message("  hint:    ", restart_hint);
         if (is_waiting(*cell))
             text += wrapped_message(
                 "  hint:    ",
@@ -252,8 +261,9 @@ std::string test_notice_lines(std::vector<RunRecord const*> const& runs, std::st
         std::string message = prefix + without_quoted_lines(kind.first.what, kind.first.parts) +
                               (kind.first.expected ? " (expected)" : "");
         if (runs.size() > 1 && kind.first.name != "not-checked")
-            message +=
-                fmt::format(" (seed {}; in {} of {} runs)", kind.seed, kind.runs, runs.size());
+            message.insert(
+                message.size() - (message.ends_with(':') ? 1 : 0),
+                fmt::format(" (seed {}; in {} of {} runs)", kind.seed, kind.runs, runs.size()));
         text += wrapped_message("  note:    ", message, kind.first.parts.quoted_lines);
     }
     std::set<std::uint16_t> ports;

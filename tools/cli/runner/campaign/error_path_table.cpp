@@ -83,9 +83,17 @@ void mark_unchecked_cells(ErrorPathTable& table, kafka::ErrorPathSpec const& spe
             cell.check = Check::flow;
         std::string const tag = std::string{unchecked_tag} + cell.program;
         bool const is_unobserved = cell.check == Check::none && !test_details(*cell.run).has_check;
+        bool const lacks_flow =
+            cell.check != Check::count && cell.check != Check::flow &&
+            std::ranges::count(table.gaps, tag, &ErrorPathTable::Gap::name) != 0;
+        // A recovery that was too slow for the table may have left no time for new inputs.
+        if (cell.result == CellResult::survived && cell.progress == CellProgress::healed &&
+            cell.doubt.empty() &&
+            std::ranges::count(cell.run->result.notices, "recovery-not-tested",
+                               &kafka::Notice::name) != 0)
+            cell.doubt = "no new input succeeded after the fault; raise application.drain";
         if (cell.result == CellResult::survived && std::ranges::count(spec.accepted, tag) == 0 &&
-            (is_unobserved || !cell.doubt.empty() ||
-             std::ranges::count(table.gaps, tag, &ErrorPathTable::Gap::name) != 0))
+            (is_unobserved || lacks_flow || !cell.doubt.empty()))
             cell.result = CellResult::unchecked;
     }
 }
@@ -120,7 +128,7 @@ ErrorPathTable error_path_table(kafka::Scenario const& scenario,
                                 std::vector<RunRecord const*> const& runs)
 {
     kafka::ErrorPathSpec const& spec = scenario.application.error_paths;
-    ErrorPathTable table{spec.is_enabled, spec.limit};
+    ErrorPathTable table{spec.is_enabled, spec.limit, scenario.application.drain};
     for (RunRecord const* run : runs)
         for (kafka::ErrorPathCell const& cell : test_details(*run).cells) {
             JudgedCell const judged{cell, judge_cell(cell, *run, spec), run};

@@ -59,6 +59,7 @@ struct ErrorPathTable {
 
     bool is_systematic{false};  // False for random seeds, whose verdict does not depend on it.
     sim::Duration limit;
+    sim::Duration drain{};
     std::vector<JudgedCell> cells{};
     std::vector<Gap> gaps{};
 
