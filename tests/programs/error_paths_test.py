@@ -58,9 +58,9 @@ class Case(ProgramTest):
 
 
 class Table(Case):
-    def test_a_correct_program_survives_every_cell_in_one_run(self):
-        self.assertEqual(list(self.table(0, CORRECT).values()), ["survived"] * 13)
-        self.assertEqual(self.document["runs"], 1)
+    def test_a_correct_program_survives_every_cell(self):
+        self.assertEqual(list(self.table(0, CORRECT).values()), ["survived"] * 14)
+        self.assertEqual(self.document["runs"], 2)  # The first commit needs its own.
         self.assertEqual(self.cells[SEND_FAILS]["reaction"], "retrying")
         self.assertEqual(self.cells["app:commit-billing:fails"]["reaction"], "exited")
 
@@ -76,6 +76,13 @@ class Table(Case):
     def test_a_fault_outlasts_long_backoffs(self):
         self.application["errorPaths"] = {}
         self.table(1, "send('bills') or time.sleep(150) or send('bills')", only=[SEND_FAILS])
+
+    def test_an_outage_of_kafka_lasts_as_long_as_other_faults(self):
+        self.application["errorPaths"] = {"limit": "200s"}
+        cell = "app:Kafka-connection:fails"
+        self.table(0, CORRECT, only=[cell])
+        self.assertEqual(self.cells[cell]["reaction"], "retrying")
+        self.assertGreater(self.document["results"][0]["virtualSeconds"], 260)
 
     def test_a_kill_exposes_an_early_commit(self):
         for cell in "app:produce-bills:killed-before", "app:commit-billing:killed-after":

@@ -3,6 +3,7 @@
 #include <map>
 #include <tuple>
 
+#include "model/serving/error_paths/start_rows.h"
 #include "model/serving/formats/program_text.h"
 
 namespace odradek::kafka::serving {
@@ -57,6 +58,18 @@ std::vector<ErrorPathCell> plan_cells(OperationFaults const& faults, bool has_fa
                                                  : ""});
     }
     return cells;
+}
+
+OperationKey key_of(ErrorPathCell const& cell)
+{
+    std::size_t const suffix = is_at_start(cell) ? std::string_view{start_row_suffix}.size() : 0;
+    return {cell.program, cell.operation.substr(0, cell.operation.size() - suffix)};
+}
+
+bool commits_input(ProgramOperation const& operation)
+{
+    return operation.is_group_commit() ||
+           operation.role == ProgramOperation::TransactionRole::commit;
 }
 
 bool can_be_repeated(OperationFault fault)

@@ -18,7 +18,9 @@ using RowCounter = std::function<std::uint64_t(OperationKey const&, OperationFau
 std::vector<ErrorPathCell> plan_cells(OperationFaults const& faults, bool has_failover,
                                       RowCounter const& occurrences);
 
-inline OperationKey key_of(ErrorPathCell const& cell) { return {cell.program, cell.operation}; }
+OperationKey key_of(ErrorPathCell const& cell);
+
+bool commits_input(ProgramOperation const& operation);  // With offsets, or in a transaction.
 
 // Whether the fault can be injected again, to reach an operation of its error handling.
 bool can_be_repeated(OperationFault fault);

@@ -9,5 +9,7 @@ sources += files(
   'success_counts.cpp',
   'tester.cpp',
   'tester_audit.cpp',
+  'tester_result.cpp',
+  'tester_start.cpp',
   'work_audit.cpp',
 )

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "model/cluster/situation.h"
+#include "model/serving/error_paths/cell_plan.h"
+#include "model/serving/error_paths/start_rows.h"
 
 namespace odradek::kafka::serving {
 
@@ -59,6 +61,13 @@ Interception OperationFaults::on_request(ProgramContext const& context, ProgramE
         usage.has_fetches |= request.is_fetch;
         ++usage.count;
         pending_[request.link].insert(key);
+        if (!has_first_commit_ && commits_input(operation) &&
+            first_commit_cell_ == ErrorPathCell{program, operation.name + start_row_suffix,
+                                                OperationFault::killed_before}
+                                      .name()) {
+            has_first_commit_ = true;
+            aim(key, OperationFault::killed_before, 1);
+        }
         for (Aimed& aimed : aimed_)
             if (aimed.key == key)
                 result = std::max(result, intercept(context, aimed, request, operation));
@@ -142,7 +151,8 @@ Interception OperationFaults::intercept(ProgramContext const& context, Aimed& ai
     if (aimed.fault == OperationFault::response_lost || aimed.fault == OperationFault::killed_after)
         return Interception::pass;
     // Other requests may overtake the one that waits for the kill, but its retry must not.
-    if (aimed.fault == OperationFault::killed_before && aimed.all.count != 0 && is_awaited())
+    if (aimed.fault == OperationFault::killed_before && aimed.all.count != 0 && is_awaited() &&
+        !has_first_commit_)
         return Interception::pass;
     // A fetch shows the leader of the program's input.
     if (aimed.fault == OperationFault::leader_lost && operation.is_connection() &&

@@ -88,6 +88,9 @@ public:
     bool refuses(Key const& key) const;  // True from the first failed attempt on.
 
     void aim(Key key, OperationFault fault, std::uint64_t occurrence, AttemptLimit limit = {});
+    // Aims at the first commit if `cell` is the name of its cell, before the operation is known.
+    void expect_first_commit(std::string cell) { first_commit_cell_ = std::move(cell); }
+    bool has_dropped_first_commit() const { return has_first_commit_ && !aimed_.empty(); }
     Aimed const& last_aimed() const { return aimed_.back(); }
     // True if a connection is still open on which a request or response was dropped.
     bool is_awaited() const { return !silenced_.empty(); }
@@ -119,6 +122,8 @@ private:
                               ProgramOperations& committed);
 
     bool is_counting_;
+    std::string first_commit_cell_;
+    bool has_first_commit_{false};
     OperationNames names_;
     SuccessCounts successes_;
     std::map<Key, Usage> usage_;

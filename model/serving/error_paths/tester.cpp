@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <numeric>
+#include <tuple>
 
 #include <fmt/format.h>
 
 #include "model/base/words/listed.h"
 #include "model/cluster/situation.h"
 #include "model/serving/error_paths/cell_plan.h"
+#include "model/serving/error_paths/start_rows.h"
 
 namespace odradek::kafka::serving {
 
@@ -16,8 +18,6 @@ using namespace sim::literals;
 namespace {
 
 using CellProgress = ErrorPathCell::Progress;
-
-constexpr sim::Duration connection_outage = 130_s;  // Above Java's delivery.timeout.ms.
 
 // A program that is killed before a connection must start while that server is unreachable.
 bool starts_in_outage(ErrorPathCell const& cell, OperationFaults const& faults)
@@ -52,12 +52,6 @@ bool has_deciding_violation(ProgramContext const& context)
     return false;
 }
 
-void report_error_path(ProgramContext const& context, std::uint32_t client, std::string text)
-{
-    context.cluster.report({ProgramEvent::Kind::fault, context.now(),
-                            context.cluster.engine().last().event.seq, client, std::move(text)});
-}
-
 // The largest number of identical senders that every workload has.
 std::uint64_t identical_senders(Scenario const& scenario)
 {
@@ -90,6 +84,14 @@ ErrorPathTester::ErrorPathTester(Scenario const& scenario)
       faults_(spec_->is_enabled &&
               scenario.external->program_rules >= ProgramRules::with_operation_counts)
 {
+    if (faults_.is_counting() && spec_->only.size() == 1)
+        faults_.expect_first_commit(spec_->only.front());
+}
+
+// The recordings of version 0.4 have a shorter one.
+sim::Duration ErrorPathTester::outage_time() const
+{
+    return faults_.is_counting() ? spec_->limit : std::min(130_s, spec_->limit);
 }
 
 void ErrorPathTester::advance(TestedSystem const& system)
@@ -103,6 +105,8 @@ void ErrorPathTester::advance(TestedSystem const& system)
     if (context.now() < next_check_)
         return;
     next_check_ = context.wake_after(1_s);
+    if (kills_before_first_commit(system))
+        return;
     if (stage_ == Stage::start)
         await_start(system);
     else if (stage_ == Stage::fault)
@@ -155,6 +159,7 @@ void ErrorPathTester::end_rounds(TestedSystem const& system)
     } else if (stage_ == Stage::warm_up) {
         stage_ = Stage::healthy;
         faults_.reset_counts();
+        warm_up_operations_ = faults_.last_order();
         warm_up_inputs_ = system.inputs_sent();
         rounds_.begin(context);
     } else {
@@ -195,6 +200,8 @@ void ErrorPathTester::begin_table(TestedSystem const& system)
 {
     add_cells(system.context, nullptr);
     healthy_operations_ = known_operations_;
+    if (faults_.is_counting())
+        add_start_cells();
     begin_next_cell(system);
 }
 
@@ -205,7 +212,8 @@ void ErrorPathTester::add_cells(ProgramContext const& context, ErrorPathCell con
     using Kind = ProgramOperation::Kind;
     std::string const parent_name = parent != nullptr ? parent->name() : "";
     bool const is_repeatable =
-        parent == nullptr || (parent->parent.empty() && can_be_repeated(parent->fault));
+        parent == nullptr ||
+        (parent->parent.empty() && !is_at_start(*parent) && can_be_repeated(parent->fault));
     auto const occurrences = [&](OperationKey const& key,
                                  OperationFaults::Usage const& usage) -> std::uint64_t {
         if (!parent_name.empty())
@@ -265,6 +273,9 @@ void ErrorPathTester::end_cell(TestedSystem const& system)
     if (ErrorPathCell& cell = cells_[current_]; cell.progress == CellProgress::healed) {
         cell.progress = CellProgress::recovered;
         add_cells(system.context, &cell);
+        if (faults_.is_counting() && cells_[current_].fault >= OperationFault::killed_before &&
+            cells_[current_].parent.empty())
+            add_restart_cells(cells_[current_]);
     }
     begin_next_cell(system);
 }
@@ -276,14 +287,14 @@ void ErrorPathTester::begin_next_cell(TestedSystem const& system)
         return;
     }
     auto const rank = [&](ErrorPathCell const& cell) {
-        bool const is_skipped = cell.progress != CellProgress::waiting ||
+        bool const is_skipped = cell.progress != CellProgress::waiting || is_first_commit(cell) ||
                                 cell.matches_any(spec_->tested) ||
                                 cell.matches_any(spec_->accepted) ||
                                 (!spec_->only.empty() && !cell.matches_any(spec_->only));
-        return std::pair{is_skipped, cell.fault};
+        return std::tuple{is_skipped, is_at_start(cell), cell.fault};
     };
     auto const next = std::ranges::min_element(cells_, {}, rank);
-    if (next == cells_.end() || rank(*next).first) {
+    if (next == cells_.end() || std::get<0>(rank(*next))) {
         stage_ = Stage::finished;
         return;
     }
@@ -296,12 +307,16 @@ void ErrorPathTester::begin_cell(TestedSystem const& system)
     ErrorPathCell& next = cells_[current_];
     std::uint64_t occurrence = next.occurrence;
     for (ErrorPathCell const& cell : cells_)
-        if (cell.name() == next.parent) {
+        if (cell.name() == next.parent && !is_at_start(next)) {
             faults_.aim(key_of(cell), cell.fault, cell.occurrence);
             occurrence = cell.occurrence;
         }
     faults_.aim(key_of(next), starts_in_outage(next, faults_) ? OperationFault::fails : next.fault,
                 next.occurrence, attempt_limit_);
+    count_start_operations();
+    for (auto const& [client, instance] : system.instances)
+        if (is_at_start(next) && instance.workload_name() == next.program && instance.is_running())
+            system.context.cluster.crash_for(system.context.cluster.clients()[client], 2_s);
     stage_ = Stage::fault;
     next.progress = CellProgress::not_reached;
     next.reaction = {};
@@ -326,14 +341,17 @@ void ErrorPathTester::await_operation(TestedSystem const& system)
         return;
     }
     // The operation may belong to the recovery from its parent.
-    auto const parent = std::ranges::find(cells_, cell.parent, &ErrorPathCell::name);
+    auto const parent = is_at_start(cell)
+                            ? cells_.end()
+                            : std::ranges::find(cells_, cell.parent, &ErrorPathCell::name);
     sim::Duration const parent_time =
         parent == cells_.end() ? 0_s : parent->end - parent->begin + 60_s;
     if (now - cell.begin > parent_time)
         faults_.heal_earlier(system.context);
     if (now - cell.begin > 120_s + parent_time) {
         end_fault(system.context);
-    } else if (now - stage_begin_ >= (cell.parent.empty() ? 6_s : 60_s) && !system.is_sending()) {
+    } else if (now - stage_begin_ >= (parent == cells_.end() ? 6_s : 60_s) &&
+               !system.is_sending()) {
         stage_begin_ = now;
         rounds_.send(system, inputs_per_fault);
     }
@@ -347,7 +365,7 @@ void ErrorPathTester::continue_fault(TestedSystem const& system)
     ErrorPathCell& cell = cells_[current_];
     OperationFaults::Aimed const& aimed = faults_.last_aimed();
     if (std::exchange(cell.progress, CellProgress::injected) != CellProgress::injected) {
-        report_error_path(context, aimed.client, "gets a fault: " + cell.description());
+        report(context, aimed.client, "gets a fault: " + cell.description());
         if (cuts_off_leader(cell)) {
             change_server_links(context.cluster, aimed.broker, &Cluster::cut);
         } else if (cell.fault == OperationFault::leader_lost) {
@@ -365,9 +383,8 @@ void ErrorPathTester::continue_fault(TestedSystem const& system)
         bool const has_outage = starts_in_outage(cell, faults_);
         sim::Duration const due =
             cell.fault == OperationFault::killed_before && !has_outage ? wait_before_kill : 0_s;
-        sim::Duration const rest = has_outage && cell.reaction != ErrorPathCell::Reaction::exited
-                                       ? std::min(connection_outage, spec_->limit)
-                                       : 1_s;
+        sim::Duration const rest =
+            has_outage && cell.reaction != ErrorPathCell::Reaction::exited ? outage_time() : 1_s;
         is_over = has_killed_ && elapsed >= due + rest;
         if (elapsed >= due && !std::exchange(has_killed_, true))
             context.cluster.crash_for(context.cluster.clients()[aimed.client], 2_s);
@@ -391,8 +408,7 @@ ErrorPathTester::reaction(ProgramContext const& context) const
     if (cells_[current_].reaction == exited)
         return exited;
     if (aimed.key.second == kafka_connection_name)  // Clients reconnect for ever.
-        return elapsed >= std::min(connection_outage, spec_->limit) ? std::optional{none}
-                                                                    : std::nullopt;
+        return elapsed >= outage_time() ? std::optional{retrying} : std::nullopt;
     bool const is_silent =
         !faults_.is_awaited() && silence >= std::max(least_silence, 3 * aimed.all.longest_gap);
     if (elapsed >= spec_->limit || aimed.all.count >= max_fault_attempts)
@@ -426,7 +442,7 @@ void ErrorPathTester::end_fault(ProgramContext const& context)
         return;
     cell.error_line =
         context.observer.flows().trail().last_error(aimed.client, aimed.all.first, cell.end);
-    report_error_path(context, aimed.client, "no longer has the fault: " + cell.description());
+    report(context, aimed.client, "no longer has the fault: " + cell.description());
     if (cuts_off_leader(cell))
         change_server_links(context.cluster, aimed.broker, &Cluster::mend);
 }
@@ -458,33 +474,6 @@ void ErrorPathTester::stop(ProgramContext const& context)
         end_fault(context);
     if (stage_ != Stage::disabled)
         stage_ = Stage::finished;
-}
-
-// -- The result
-
-FaultPeriods ErrorPathTester::with_own_faults(FaultPeriods periods) const
-{
-    for (ErrorPathCell const& cell : cells_)
-        if (cell.progress != CellProgress::waiting)
-            periods.add(cell.begin, cell.end);
-    for (auto const& [begin, end] : earlier_faults_)
-        periods.add(begin, end);
-    return periods;
-}
-
-std::vector<ErrorPathCell> ErrorPathTester::cells() const
-{
-    constexpr std::uint64_t regular_count = 10;  // Rarer operations may belong to a start.
-    if (stage_ != Stage::disabled)
-        return cells_;
-    std::vector<ErrorPathCell> cells =
-        plan_cells(faults_, has_failover_, [](auto const&, auto const& usage) {
-            return usage.count >= regular_count ? 1U : 0U;
-        });
-    for (ErrorPathCell& cell : cells)
-        if (faults_.usage().at(key_of(cell)).met.contains(cell.fault))
-            cell.progress = CellProgress::met;
-    return cells;
 }
 
 }  // namespace odradek::kafka::serving

@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -49,9 +50,10 @@ private:
         counting,  // Shows their rates.
         fault,
         recovery,
-        late_work,  // An operation is short of its rate.
-        control,    // Rounds without a fault, before the cell is repeated.
-        cleanup,    // The connections with dropped requests have been closed.
+        late_work,     // An operation is short of its rate.
+        control,       // Rounds without a fault, before the cell is repeated.
+        cleanup,       // The connections with dropped requests have been closed.
+        first_commit,  // Its consumer has been killed.
         finished,
     };
 
@@ -68,6 +70,15 @@ private:
     void continue_fault(TestedSystem const& system);
     std::optional<ErrorPathCell::Reaction> reaction(ProgramContext const& context) const;
     void end_fault(ProgramContext const& context);
+
+    static void report(ProgramContext const& context, std::uint32_t client, std::string text);
+    sim::Duration outage_time() const;
+
+    // tester_start.cpp
+    void add_start_cells();
+    void add_restart_cells(ErrorPathCell const& kill);
+    void count_start_operations();
+    bool kills_before_first_commit(TestedSystem const& system);
 
     // tester_audit.cpp
     using Shortfalls = std::vector<WorkAudit::Shortfall>;
@@ -97,6 +108,8 @@ private:
     std::size_t current_{0};
     std::size_t known_operations_{0};    // At the last call of add_cells().
     std::size_t healthy_operations_{0};  // At the first.
+    std::size_t warm_up_operations_{0};
+    std::map<OperationKey, std::uint64_t> start_counts_;  // Of those, before the current cell.
     std::uint64_t warm_up_inputs_{0};
     std::uint64_t held_inputs_{0};
     OperationFaults::AttemptLimit attempt_limit_;

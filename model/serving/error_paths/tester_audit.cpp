@@ -9,6 +9,7 @@
 
 #include "model/base/catalog/law_table.h"
 #include "model/serving/error_paths/cell_plan.h"
+#include "model/serving/error_paths/start_rows.h"
 #include "model/serving/error_paths/tester.h"
 
 namespace odradek::kafka::serving {
@@ -74,7 +75,7 @@ void ErrorPathTester::continue_counting(TestedSystem const& system)
 bool ErrorPathTester::is_accepted(ErrorPathCell const& row) const
 {
     return std::ranges::all_of(cells_, [&](ErrorPathCell const& cell) {
-        return key_of(cell) != key_of(row) || cell.occurrence != row.occurrence ||
+        return cell.program != row.program || cell.row() != row.row() ||
                cell.matches_any(spec_->accepted);
     });
 }
@@ -246,7 +247,8 @@ void ErrorPathTester::judge_shortfalls(TestedSystem const& system, Shortfalls fo
                 audit_.withdraw(one);
             else
                 cell.doubt = shortfall_text(one) + ", but in only one of two attempts";
-    } else if (!cell.parent.empty() && cell.reaction == ErrorPathCell::Reaction::gave_up &&
+    } else if (!cell.parent.empty() && !is_at_start(cell) &&
+               cell.reaction == ErrorPathCell::Reaction::gave_up &&
                faults_.successes().of(key_of(cell)).total == 0 &&
                audit_.excused_inputs(system, rounds_.steps()) != 0) {
         cell.doubt = "it gave up on this part of its error handling, which no check observes";

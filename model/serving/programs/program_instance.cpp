@@ -126,6 +126,9 @@ void ProgramInstance::follow_process(ProgramContext const& context)
     bool const is_up = engine.running(plan_.node);
     bool const is_new = engine.incarnation(plan_.node) != incarnation_;
     if (state_ != State::down && (!is_up || is_new)) {
+        // A table ends with many kills. The uptimes between them together can end a crash loop.
+        if (is_running() && context.cluster.scenario().application.error_paths.is_enabled)
+            last_uptime_ -= std::min(last_uptime_, (context.now() - started_) / 2);
         if (is_alive())
             kill(context, "is killed");
         state_ = State::down;

@@ -61,6 +61,10 @@ UNSAFE = {"ignore": "attempt(lambda: OPERATION, 1)",
           "early marker": """if insist(lambda: redis("SETNX", f"seen:{order}", "1")) == b":1":
         insist(lambda: OPERATION)""",
           "early commit": SAFE["retry"]}
+# Work before the first input. A statement of a lock has no name in the table.
+START_OPERATIONS = ["""sql("SELECT max(total) FROM totals")""",
+                    """[sql("SELECT pg_advisory_xact_lock(1)") for _ in range(3)]"""]
+START_BUGS = ["latest offset", "no timeout at start"]
 
 
 @dataclass
@@ -72,13 +76,15 @@ class Service:
     lines: list = field(default_factory=list)
     accepted: list = field(default_factory=list)
     has_batches: bool = False
+    start: str = ""
     only: list = field(default_factory=list)
 
     def source(self):
         loop = "serve(handle)" if self.is_api else f"consume(handle, {self.bug == 'early commit'})"
         loop = "consume_batches(handle)" if self.has_batches else loop
+        loop = "consume(handle, reset=latest)" if self.bug == "latest offset" else loop
         body = "".join(f"    {line}\n" for line in self.lines)
-        return f"from toolkit import *\n\n\ndef handle(order):\n{body}\n\n{loop}\n"
+        return f"from toolkit import *\n\n\ndef handle(order):\n{body}\n\n{self.start}{loop}\n"
 
     def scenario(self):
         sender: dict = (
@@ -94,7 +100,8 @@ class Service:
             "topics": {name: {"partitions": 1, "replicationFactor": self.brokers}
                        for name in ["orders", "bills", "events", "parked"]},
             "services": dict(server for call, server in SERVERS.items() if call in self.source()),
-            "workloads": {"shop": {**sender, "rate": "2/s"},
+            "workloads": {"shop": {**sender, "rate": "2/s",
+                                   "start": "10s" if self.bug == "latest offset" else "0s"},
                           "app": {"type": "program", "onFailure": "restart",
                                   **({"port": 21401} if self.is_api else {})}},
             "application": {
@@ -114,7 +121,15 @@ def generate(seed):
     # Only a flow can recognize a dead letter.
     safe = [name for name in SAFE if name != "dead letter" or service.output != "none"]
     handlers = [SAFE[draw.choice(safe)] for _ in operations]
-    if seed % 2:
+    start_draw = random.Random(f"start {seed}")
+    if seed % 2 and not is_api and service.output != "none" and start_draw.random() < 0.3:
+        service.bug = start_draw.choice(START_BUGS)
+    if service.bug == "no timeout at start":
+        work = start_draw.choice(START_OPERATIONS)
+        service.start = f"insist(lambda: without_timeout(lambda: {work}))\n"
+    elif start_draw.random() < 0.25:
+        service.start = f"insist(lambda: {start_draw.choice(START_OPERATIONS)})\n"
+    if seed % 2 and not service.bug:
         place = draw.randrange(len(operations))
         impossible = {"ignore a timeout"} if "send(" in OPERATIONS[operations[place]] else set()
         impossible |= {"early commit"} if is_api else set()
@@ -181,7 +196,8 @@ class Sample:
                 print(f"      {seed}: {service.bug or 'correct'}; exit code {code}; {len(cells)} "
                       f"cells; {sum(run['cpuSeconds'] for run in document['results']):.1f} s CPU",
                       flush=True)
-                if code != (1 if service.bug else 0):
+                has_failed_cell = any(cell["result"] == "failed" for cell in cells)
+                if (code, has_failed_cell) != ((1, True) if service.bug else (0, False)):
                     wrong.append(seed)
         summary = "; ".join(f"{kind}: {counts[0]} passed, {counts[1]} failed, {counts[2]} "
                             "inconclusive" for kind, counts in codes.items())

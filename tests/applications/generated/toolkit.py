@@ -8,6 +8,7 @@ from small_client import KafkaError, SmallClient
 
 ERRORS = (OSError, KafkaError)
 streams: dict = {}
+sockets: dict = {}
 
 
 class PatientClient(SmallClient):
@@ -32,7 +33,8 @@ def exchange(server, port, request, reply, greeting=b""):
     """A connection is used again only after a success."""
     stream = streams.pop(server, None)
     if stream is None:
-        stream = socket.create_connection((server, port), 5).makefile("rwb")
+        sockets[server] = socket.create_connection((server, port), 5)
+        stream = sockets[server].makefile("rwb")
         if greeting:
             stream.write(greeting)
             stream.flush()
@@ -43,6 +45,7 @@ def exchange(server, port, request, reply, greeting=b""):
         result = reply(stream)
     except OSError:
         stream.close()
+        sockets[server].close()
         raise
     streams[server] = stream
     return result
@@ -113,8 +116,24 @@ def insist(action):
             time.sleep(3)
 
 
-def consume(handle, commits_first=False):
-    offset = kafka.committed("billing", "orders", 0)
+def latest():
+    """The end of the topic, as with auto.offset.reset=latest."""
+    topics = [{"name": "orders", "partitions": [{"timestamp": -1}]}]
+    response = kafka.call_leader("orders", 0, "ListOffsets", 2, replica_id=-1, topics=topics)
+    return response["topics"][0]["partitions"][0]["offset"]
+
+
+def without_timeout(action):
+    """For a statement, on the connection that an earlier one has opened."""
+    insist(lambda: sql("SELECT 1"))
+    sockets["db"].settimeout(None)
+    result = action()
+    sockets["db"].settimeout(5)
+    return result
+
+
+def consume(handle, commits_first=False, reset=lambda: 0):
+    offset = kafka.committed("billing", "orders", 0) or reset()
     while True:
         for _, order, _ in kafka.fetch("orders", 0, offset)[0]:
             offset += 1

@@ -10,6 +10,7 @@
 
 #include "model/scenario/properties/condition_parts.h"
 #include "model/scenario/verbs.h"
+#include "model/serving/error_paths/start_rows.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
@@ -66,7 +67,8 @@ kafka::Scenario scenario_for_error_paths(kafka::Scenario scenario, ErrorPathArgu
 std::vector<std::string> tested_cells(ErrorPathTable const& table)
 {
     bool const has_other_cells = std::ranges::any_of(table.cells, [](JudgedCell const& cell) {
-        return cell.result == CellResult::not_run && cell.parent.empty();
+        return cell.result == CellResult::not_run && cell.parent.empty() &&
+               !kafka::serving::is_first_commit(cell);
     });
     std::vector<std::string> names;
     for (JudgedCell const& cell : table.cells)
@@ -85,6 +87,22 @@ bool has_runnable_cell(ErrorPathTable const& table, std::vector<std::string> con
     return std::ranges::any_of(table.cells, [&](JudgedCell const& cell) {
         return cell.result == CellResult::not_run && std::ranges::count(tested, cell.parent) == 0;
     });
+}
+
+// The first commits come last, each in its own run.
+kafka::Scenario next_scenario(kafka::Scenario scenario, std::vector<RunRecord const*> const& runs)
+{
+    kafka::ErrorPathSpec& spec = scenario.application.error_paths;
+    ErrorPathTable table = error_path_table(scenario, runs);
+    std::vector<std::string> first_commits;
+    std::erase_if(table.cells, [&](JudgedCell const& cell) {
+        if (cell.result == CellResult::not_run && kafka::serving::is_first_commit(cell))
+            first_commits.push_back(cell.name());
+        return kafka::serving::is_first_commit(cell);
+    });
+    if (!first_commits.empty() && !has_runnable_cell(table, spec.tested))
+        spec.only = {first_commits.front()};
+    return scenario;
 }
 
 void print_table_progress(ErrorPathTable const& table, RunRecord const& run)
@@ -121,7 +139,7 @@ RunsDone run_error_paths(Sweep sweep, SweepArguments const& arguments, SweepOpti
     std::vector<RunRecord const*> runs;
     for (std::size_t finished_cells = 0;; ++variant.first_seed) {
         auto const start = std::chrono::steady_clock::now();
-        variant.scenario = std::make_shared<kafka::Scenario const>(scenario);
+        variant.scenario = std::make_shared<kafka::Scenario const>(next_scenario(scenario, runs));
         Campaign const campaign({sweep}, "");
         ProgramExecutor executor{campaign, arguments, options, {programs}};
         executor.report_cells();

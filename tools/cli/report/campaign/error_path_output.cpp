@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/serving/error_paths/operation.h"
+#include "model/serving/error_paths/start_rows.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/paragraph.h"
@@ -115,9 +116,14 @@ std::string cell_legend(ErrorPathTable const& table)
             forms.insert(cell.form).second)
             add("@", fmt::format("`{}` has the words: {}", cell.operation, cell.form));
     if (std::ranges::any_of(table.cells, [](JudgedCell const& cell) {
-            return cell.result != CellResult::omitted && cell.occurrence != 1;
+            return cell.result != CellResult::omitted && cell.occurrence != 1 &&
+                   !kafka::serving::is_at_start(cell);
         }))
         add("#2", "The second such request or record for one input.");
+    if (std::ranges::any_of(table.cells, [](JudgedCell const& cell) {
+            return cell.result != CellResult::omitted && kafka::serving::is_at_start(cell);
+        }))
+        add("start", "The group's first commit, or a request after a restart.");
     if (std::ranges::count(table.cells, CellHarm::loss, &JudgedCell::harm) != 0)
         add("FAIL", fmt::format("Work counts as lost if it is still missing {} after the fault. If "
                                 "a lease or timer retries it later, raise application.drain.",
@@ -195,7 +201,9 @@ std::string cell_title(kafka::ErrorPathCell const& cell)
         cell.operation != kafka::serving::kafka_connection_name)
         return sim::one_line(fmt::format("when {} of {}", cell.description(), cell.program));
     return sim::one_line(fmt::format("{}, when {}{}", cell.program, cell.description(),
-                                     cell.parent.empty() ? "" : ", together with " + cell.parent));
+                                     cell.parent.empty() || kafka::serving::is_at_start(cell)
+                                         ? ""
+                                         : ", together with " + cell.parent));
 }
 
 std::string cell_reaction_text(kafka::ErrorPathCell const& cell)

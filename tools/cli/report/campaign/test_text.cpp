@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "model/serving/error_paths/start_rows.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/paragraph.h"
@@ -159,6 +160,8 @@ std::string test_next_commands(RunRecord const& run, std::string const& repeat)
 // or those of all requests to one server.
 std::pair<std::string, std::string> finding_group(kafka::ErrorPathCell const& cell)
 {
+    if (kafka::serving::is_at_start(cell))
+        return {cell.program, cell.server + " at start"};
     if (cell.fault >= kafka::OperationFault::killed_before)
         return {cell.program, cell.operation.ends_with(" connection") ? cell.name() : ""};
     if (cell.fault == kafka::OperationFault::leader_lost)
@@ -193,6 +196,11 @@ std::string error_path_findings(CampaignResult const& result, std::size_t part, 
             if (cause.find(": acks-1,") != std::string::npos)
                 text += wrapped_message("  hint:    ", "set acks=all in the producer");
         }
+        if (kafka::serving::is_first_commit(*cell))
+            text += wrapped_message(
+                "  hint:    ",
+                "this is the group's first commit; without an offset, a restart skips to the end "
+                "of the topic unless auto.offset.reset is earliest");
         if (problem.name == "program-failed")
             text += wrapped_message("  hint:    ", restart_hint);
         if (is_waiting(*cell))

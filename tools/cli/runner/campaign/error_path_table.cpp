@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/serving/error_paths/start_rows.h"
 #include "tools/cli/runner/campaign/test_details.h"
 #include "tools/cli/runner/results/findings/run_findings.h"
 
@@ -146,7 +147,7 @@ ErrorPathTable error_path_table(kafka::Scenario const& scenario,
     for (JudgedCell& cell : table.cells)
         if (cell.result == CellResult::failed) {
             cell.harm = harm_of_cell(cell);
-            if (is_waiting(cell) && cell.parent.empty())
+            if (is_waiting(cell) && (cell.parent.empty() || kafka::serving::is_at_start(cell)))
                 mark_dependent_hangs(table, cell);
         }
     for (std::string const& pattern : spec.only)
