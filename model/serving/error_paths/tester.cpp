@@ -128,6 +128,10 @@ void ErrorPathTester::await_start(TestedSystem const& system)
     Scenario const& scenario = context.cluster.scenario();
     sim::Instant const last_start =
         sim::Instant{} + std::ranges::max_element(scenario.workloads, {}, &Workload::start)->start;
+    if (faults_.is_counting() && system.inputs_sent() == 0) {  // For add_start_cells().
+        warm_up_operations_ = faults_.last_order();
+        count_start_operations();
+    }
     if (context.now() >= last_start && system.is_up() &&
         std::ranges::all_of(system.callers, &HttpCaller::has_called))
         stage_begin_ = std::min(stage_begin_, context.now());

@@ -31,6 +31,11 @@ void ErrorPathTester::add_start_cells()
         } else if (usage.kind() == ProgramOperation::Kind::service_connection && usage.count != 0) {
             cells_.push_back(start_cell(key, usage, OperationFault::hangs));
             cells_.push_back(start_cell(key, usage, OperationFault::hangs, after_handshake));
+        } else if (usage.kind() == ProgramOperation::Kind::read && start_counts_.contains(key) &&
+                   std::ranges::count(cells_, key, key_of) != 0) {
+            // It preceded the first input, so other code may send it than in its usual row.
+            cells_.push_back(start_cell(key, usage, OperationFault::fails));
+            cells_.push_back(start_cell(key, usage, OperationFault::hangs));
         }
 }
 

@@ -101,7 +101,7 @@ class Service:
                        for name in ["orders", "bills", "events", "parked"]},
             "services": dict(server for call, server in SERVERS.items() if call in self.source()),
             "workloads": {"shop": {**sender, "rate": "2/s",
-                                   "start": "10s" if self.bug == "latest offset" else "0s"},
+                                   "start": "10s" if self.start or self.bug in START_BUGS else "0s"},
                           "app": {"type": "program", "onFailure": "restart",
                                   **({"port": 21401} if self.is_api else {})}},
             "application": {
@@ -141,6 +141,8 @@ def generate(seed):
         service.lines.insert(draw.randint(0, len(service.lines)),
                              """attempt(lambda: redis("SETEX", f"page:{order}", "60", "1"), 1)""")
         service.accepted.append("app:cache-setex")
+    if service.start and start_draw.random() < 0.4:  # The same table, in other code.
+        service.lines.append("""insist(lambda: sql("SELECT total FROM totals"))""")
     if service.output != "none":
         service.lines.insert(draw.randint(0, len(service.lines)), OUTPUTS[service.output][0])
     if any("{key}" in line for line in service.lines):

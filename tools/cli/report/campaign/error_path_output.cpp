@@ -123,7 +123,7 @@ std::string cell_legend(ErrorPathTable const& table)
     if (std::ranges::any_of(table.cells, [](JudgedCell const& cell) {
             return cell.result != CellResult::omitted && kafka::serving::is_at_start(cell);
         }))
-        add("start", "The group's first commit, or a request after a restart.");
+        add("", "`at start` is a group's first commit, or a request after a restart.");
     if (std::ranges::count(table.cells, CellHarm::loss, &JudgedCell::harm) != 0)
         add("FAIL", fmt::format("Work counts as lost if it is still missing {} after the fault. If "
                                 "a lease or timer retries it later, raise application.drain.",
@@ -210,7 +210,10 @@ std::string cell_reaction_text(kafka::ErrorPathCell const& cell)
 {
     constexpr std::array<char const*, kafka::cell_reaction_names.size()> verbs{
         "", "gave up", "exited", "was still making attempts"};
-    if (cell.reaction == kafka::ErrorPathCell::Reaction::none)
+    // A Kafka client reconnects for ever, even if its program has given up.
+    if (cell.reaction == kafka::ErrorPathCell::Reaction::none ||
+        (cell.operation == kafka::serving::kafka_connection_name &&
+         cell.reaction == kafka::ErrorPathCell::Reaction::retrying))
         return "";
     if (cell.input_attempts != 0)
         return fmt::format("it gave up on an input after {}, and went on with the next",
