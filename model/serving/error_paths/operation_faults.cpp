@@ -201,6 +201,9 @@ void OperationFaults::on_closed(ProgramLink link, OperationFault fault)
         for (Key const& key : pending_[link])
             if (auto const found = usage_.find(key); found != usage_.end())
                 found->second.met.insert(fault);
+    for (Key const& key : pending_[link])
+        if (std::ranges::count(latest_[link].operations, key.second, &ProgramOperation::name) != 0)
+            successes_.add_unknown_rows(key);
     latest_.erase(link);
     uncommitted_.erase(link);
     pending_.erase(link);

@@ -37,6 +37,7 @@ SuccessCounts::Count SuccessCounts::of(OperationKey const& key) const
             sum = {sum.total + count, sum.distinct + 1};
     if (auto const found = rows_.find(key); found != rows_.end())
         sum.rows = found->second;
+    sum.has_unknown_rows = unknown_rows_.contains(key);
     return sum;
 }
 
@@ -44,6 +45,7 @@ void SuccessCounts::clear()
 {
     contents_.clear();
     rows_.clear();
+    unknown_rows_.clear();
 }
 
 }  // namespace odradek::kafka::serving

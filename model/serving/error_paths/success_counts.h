@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -18,14 +19,16 @@ class SuccessCounts {
 public:
     struct Count {
         std::uint64_t total{0};
-        std::uint64_t distinct{0};  // Identical requests or records count once.
-        std::uint64_t rows{0};      // As reported by a database.
+        std::uint64_t distinct{0};     // Identical requests or records count once.
+        std::uint64_t rows{0};         // As reported by a database.
+        bool has_unknown_rows{false};  // A connection was closed before such a report.
     };
 
     void add(std::string const& program, std::uint32_t client, ProgramOperation const& operation);
     void remove(std::string const& program, std::uint32_t client,
                 ProgramOperation const& operation);
     void add_rows(OperationKey const& key, std::uint64_t rows) { rows_[key] += rows; }
+    void add_unknown_rows(OperationKey const& key) { unknown_rows_.insert(key); }
     void abort_transaction(std::uint32_t client) { uncommitted_.erase(client); }
     Count of(OperationKey const& key) const;
     void clear();
@@ -36,6 +39,7 @@ private:
     Contents contents_;                              // How often each content has succeeded.
     std::map<std::uint32_t, Contents> uncommitted_;  // In Kafka transactions, by client.
     std::map<OperationKey, std::uint64_t> rows_;
+    std::set<OperationKey> unknown_rows_;
 };
 
 }  // namespace odradek::kafka::serving

@@ -4,6 +4,7 @@
 // is a finding only if rounds without a fault have none, and the same fault then causes it again.
 #include <algorithm>
 #include <array>
+#include <iterator>
 
 #include <fmt/format.h>
 
@@ -241,7 +242,9 @@ void ErrorPathTester::judge_shortfalls(TestedSystem const& system, Shortfalls fo
         std::erase_if(again, [&](auto const& one) { return !has_shortfall(first, one.key); });
         if (!again.empty())
             return report_shortfalls(again);
-        found.insert(found.end(), first.begin(), first.end());
+        // Rows whose report a kill has cut off are no evidence, so the repetition decides.
+        std::ranges::remove_copy_if(first, std::back_inserter(found),
+                                    &WorkAudit::Shortfall::may_be_unreported);
         for (WorkAudit::Shortfall const& one : found)
             if (one.is_hidden_by_repeats)  // Two inputs can have the same request by chance.
                 audit_.withdraw(one);

@@ -88,7 +88,8 @@ std::vector<WorkAudit::Shortfall> WorkAudit::shortfalls(TestedSystem const& syst
             done < expected)
             found.push_back({key, expected, done, count.total >= expected});
         else if (rate.per_step == 0 && count.rows < owed * rate.rows_per_step)
-            found.push_back({key, owed * rate.rows_per_step, count.rows, false, true});
+            found.push_back(
+                {key, owed * rate.rows_per_step, count.rows, false, true, count.has_unknown_rows});
     }
     return found;
 }

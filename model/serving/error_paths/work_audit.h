@@ -22,6 +22,7 @@ public:
         std::uint64_t found{0};
         bool is_hidden_by_repeats{false};  // Only the distinct requests are too few.
         bool is_in_rows{false};
+        bool may_be_unreported{false};  // The response with the missing rows may have been lost.
     };
 
     // `steps` is always the number sent since the start of the run.
