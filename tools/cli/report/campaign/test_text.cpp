@@ -191,11 +191,11 @@ std::string error_path_findings(CampaignResult const& result, std::size_t part, 
                 wrapped_message("  ", problem.parts.detail, problem.parts.quoted_lines);
         if (problem.message.find(cell->error_line) == std::string::npos)
             text += wrapped_message("  error:   ", cell->error_line);
-        for (std::string const& cause : test_details(*run).causes) {
+        for (std::string const& cause : test_details(*run).causes)
             text += wrapped_message("  cause:   ", cause);
-            if (cause.find(": acks-1,") != std::string::npos)
-                text += wrapped_message("  hint:    ", "set acks=all in the producer");
-        }
+        if (std::ranges::any_of(run->causes.value_or(Attributions{}),
+                                [](auto const& found) { return found.cause.name == "acks-1"; }))
+            text += wrapped_message("  hint:    ", "set acks=all in the producer");
         if (kafka::serving::is_first_commit(*cell))
             text += wrapped_message(
                 "  hint:    ",

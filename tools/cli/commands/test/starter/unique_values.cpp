@@ -1,10 +1,10 @@
 #include "tools/cli/commands/test/starter/unique_values.h"
-#include "model/base/text/encodings.h"
-#include "model/base/text/text_template.h"
 
 #include <algorithm>
 #include <cstdint>
 
+#include "model/base/text/encodings.h"
+#include "model/base/text/text_template.h"
 #include "tools/cli/importer/input/pattern.h"
 
 namespace odradek::cli {
