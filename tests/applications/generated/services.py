@@ -92,6 +92,7 @@ class Service:
             else {"type": "producer", "topic": "orders", "template": {"value": "{uuid}"}})
         origin = {"http": "shop"} if self.is_api else {"topic": "orders"}
         output = OUTPUTS[self.output][1]
+        start = "10s" if self.start or self.bug in START_BUGS else "0s"
         return {
             "version": 1, "name": "generated", "run": {"duration": "30s"},
             "cluster": {"brokers": {"count": self.brokers}, "controllers": {"count": 1},
@@ -100,8 +101,7 @@ class Service:
             "topics": {name: {"partitions": 1, "replicationFactor": self.brokers}
                        for name in ["orders", "bills", "events", "parked"]},
             "services": dict(server for call, server in SERVERS.items() if call in self.source()),
-            "workloads": {"shop": {**sender, "rate": "2/s",
-                                   "start": "10s" if self.start or self.bug in START_BUGS else "0s"},
+            "workloads": {"shop": {**sender, "rate": "2/s", "start": start},
                           "app": {"type": "program", "onFailure": "restart",
                                   **({"port": 21401} if self.is_api else {})}},
             "application": {
