@@ -323,6 +323,9 @@ void ProgramPhases::on_exit(ProgramContext const& context, ProgramInstance& inst
         is_starting_during_outage(context, instance) ? ExitTime::start_during_outage
                                                      : ExitTime::ordinary,
         error_paths_.awaits_recovery());
+    if (std::ranges::count(error_paths_.cells(), ErrorPathCell::Progress::injected,
+                           &ErrorPathCell::progress) != 0)
+        instance.excuse_last_failure();
     if (!failure)
         return;
     if (instance.is_service()) {  // A service's exit says nothing about the programs.
