@@ -204,6 +204,16 @@ sys.exit(1)""")
         self.assertEqual(re.findall("(?m)^(?:cluster b| *PASS| *FAIL)", done.stdout),
                          ["cluster b", "  PASS", "FAIL", "FAIL"], done.stdout)
 
+    def test_a_start_command_without_other_settings_is_assumed_to_use_the_variables(self):
+        port, = free_ports(1)
+        for command in ("/init.sh && bin/kafka-server-start etc/server.properties",
+                        "render > /tmp/k.properties; kafka-server-start.sh /tmp/k.properties"):
+            file = self.project({"kafka": broker("kafka", port) | {
+                "image": "example/own", "command": ["bash", "-c", command]}})
+            with self.subTest(command), self.serve(file) as server:
+                self.assertTrue(brokers_at(port))
+                self.assertIn("start command writes these variables", server.stderr())
+
     def test_the_records_of_a_script_are_a_difference(self):
         port, = free_ports(1)
         file = self.project({"kafka": broker("kafka", port), "init": job(

@@ -1,6 +1,7 @@
 #include "tools/cli/importer/yaml/compose/compose_server.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "model/scenario/units.h"
 #include "tools/cli/importer/input/input_error.h"
@@ -167,8 +168,7 @@ ComposeServer read_compose_server(YamlNode const& service, FieldReader const& re
         read.difference(
             service["command"].otherwise(service["entrypoint"]).origin, "command",
             "the files that this start command reads or edits can contain further settings");
-    // Only the image's launcher reads the variables, and Bitnami's prefers a mounted file.
-    if (!command.is_direct() && !(mount && family == ImageFamily::bitnami)) {
+    auto const read_variables = [&] {
         Settings const declared = image_settings(family, service["environment"], read);
         // A setting in an unread env_file would make Apache's image discard its defaults.
         if (!mount && (complete || family != ImageFamily::apache))
@@ -178,15 +178,29 @@ ComposeServer read_compose_server(YamlNode const& service, FieldReader const& re
         if (!declared.empty() || (!mount && family != ImageFamily::apache))
             server.containers.emplace_back(container_in(service, {"environment"})).name_of =
                 [family](std::string const& key) { return variable_of_key(key, family); };
-    }
+    };
+    auto const has_mode = [&] {
+        return !last_value_of(server.settings, "process.roles").empty() ||
+               !last_value_of(server.settings, "zookeeper.connect").empty();
+    };
+    // Only the image's launcher reads the variables, and Bitnami's prefers a mounted file.
+    if (!command.is_direct() && !(mount && family == ImageFamily::bitnami))
+        read_variables();
     append_override_arguments(service, server.settings, read);
     if (command.is_direct() && !mount) {
         Settings const stock = stock_properties(server, command, server.settings);
         server.settings.insert(server.settings.begin(), stock.begin(), stock.end());
     }
+    if (command.is_direct() && !mount && !has_mode() && has_server_environment(service)) {
+        read.difference(service["environment"].origin, "environment",
+                        "it is assumed that the start command writes these variables into the "
+                        "server's properties, because it has no other settings");
+        Settings const overrides = std::exchange(server.settings, {});
+        read_variables();
+        server.settings.insert(server.settings.end(), overrides.begin(), overrides.end());
+    }
     drop_overridden(server.settings, read.facts);
-    if (last_value_of(server.settings, "process.roles").empty() &&
-        last_value_of(server.settings, "zookeeper.connect").empty())
+    if (!has_mode())
         refuse(service.origin, service.path + " sets neither process.roles nor zookeeper.connect",
                remedy);
     return server;
