@@ -4,6 +4,7 @@ import json
 import shutil
 import socket
 import ssl
+import subprocess
 import sys
 import tempfile
 import unittest
@@ -113,6 +114,35 @@ class ListenerSecurity(unittest.TestCase):
             for path in server.run_folder().resolve().iterdir():
                 self.assertNotRegex(path.read_bytes(), b"(own|scram|next)-secret")
             self.assertEqual(odradek("replay", server.run_folder()).returncode, code)
+
+    def test_a_broker_key_completes_a_handshake_or_has_a_warning(self):
+        parameters, key, certificate = (self.folder / name for name in ("dsa", "key", "crt"))
+        subprocess.run(["openssl", "dsaparam", "-out", parameters, "1024"], check=True,
+                       capture_output=True)
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+        for kind in ("rsa:2048", "ed25519", f"dsa:{parameters}"):
+            subprocess.run(["openssl", "req", "-x509", "-newkey", kind, "-nodes", "-subj",
+                            "/CN=localhost", "-keyout", key, "-out", certificate], check=True,
+                           capture_output=True)
+            with (self.subTest(kind),
+                  Server(None, "--tls-cert", str(certificate), "--tls-key", str(key)) as server):
+                if "is a DSA key" in server.stderr():
+                    self.assertTrue(kind.startswith("dsa"))
+                    continue
+                with closing(Connection(server.brokers[1], tls=context)) as connection:
+                    self.assertEqual(connection.call("ApiVersions", 0)["error_code"], 0)
+
+    def test_any_variable_with_jvm_options_can_name_the_jaas_file(self):
+        (self.folder / "jaas.conf").write_text(
+            f'KafkaServer {{ {PLAIN_MODULE} user_app="app-secret"; }};')
+        for name in ("KAFKA_OPTS", "KAFKA_JMX_OPTS", "JAVA_TOOL_OPTIONS"):
+            server, at = self.compose(
+                "apache/kafka:4.1.0", {"USERS": "SASL_PLAINTEXT"},
+                {"KAFKA_SASL_ENABLED_MECHANISMS": "PLAIN",
+                 name: "-Djava.security.auth.login.config=/conf/jaas.conf"}, [".:/conf"])
+            with self.subTest(name), server:
+                self.assertEqual(accepted_mechanisms(at["USERS"], "app", "app-secret"), ["PLAIN"])
 
     def test_the_defaults_of_bitnami(self):
         broker = self.issuer.brokers[0]

@@ -103,10 +103,15 @@ std::optional<std::string> SecuritySettings::file(std::string const& path) const
 std::string SecuritySettings::jaas_path() const
 {
     static Pattern const option(R"(java\.security\.auth\.login\.config==?([^\s"']+))");
-    std::string const options =
-        broker_.variable("KAFKA_OPTS") + " " + broker_.variable("EXTRA_ARGS");
-    if (auto const found = option.find(options))
-        return std::string{(*found)[1]};
+    // All of these reach the JVM's options. An earlier one overrides a later one.
+    for (std::string const name :
+         {"KAFKA_OPTS", "EXTRA_ARGS", "KAFKA_LOG4J_OPTS", "KAFKA_JMX_OPTS",
+          "KAFKA_JVM_PERFORMANCE_OPTS", "KAFKA_HEAP_OPTS", "JAVA_TOOL_OPTIONS"})
+        if (auto const found = broker_.variables.find(name);
+            found != broker_.variables.end() && option.occurs_in(found->second)) {
+            std::string const options = broker_.variable(name);
+            return std::string{(*option.find(options))[1]};
+        }
     std::string const usual = std::string{bitnami_config_folder} + "kafka_jaas.conf";
     return is_bitnami_ && file(usual) ? usual : "";
 }

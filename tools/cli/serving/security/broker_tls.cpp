@@ -4,6 +4,7 @@
 #include <ctime>
 #include <filesystem>
 
+#include <fmt/format.h>
 #include <openssl/ssl.h>
 
 #include "tools/cli/host/user_error.h"
@@ -105,6 +106,11 @@ void BrokerTls::configure(Listener& listener, kafka::TlsSpec const& spec)
     for (std::size_t i = 1; i < chain.size(); ++i)
         SSL_CTX_add1_chain_cert(tls, chain[i].get());
     SSL_CTX_set_min_proto_version(tls, TLS1_2_VERSION);
+    // The default key of Java 8's keytool. The file's other listeners can still be used.
+    if (EVP_PKEY_is_a(listener.identity.key.get(), "DSA") == 1)
+        fmt::print(stderr,
+                   "odradek: warning: the broker's key is a DSA key, which is not served, so "
+                   "every TLS handshake with it fails; create an RSA or EC key\n");
     SSL_CTX_set_mode(tls, SSL_MODE_RELEASE_BUFFERS | SSL_MODE_NO_AUTO_CHAIN);
     // Tickets and cached sessions contain the real time.
     SSL_CTX_set_options(tls, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION);
