@@ -154,7 +154,12 @@ std::string inconclusive_lines(CampaignResult const& result)
                             result.campaign->count_text(result.planned_count()),
                             result.campaign->is_guided() ? "finish" : "run",
                             result.campaign->has_programs() ? "test" : "sweep");
-    if (result.code == ExitCode::inconclusive && has_few_inconclusive_runs(result, {1, 100}))
+    // A table of error paths can be inconclusive although all of its runs passed.
+    bool const has_inconclusive_run = std::ranges::any_of(result.reports, [](Report const& report) {
+        return report.count(Outcome::inconclusive) != 0;
+    });
+    if (result.code == ExitCode::inconclusive && has_inconclusive_run &&
+        has_few_inconclusive_runs(result, {1, 100}))
         text += "  at most 1% of the runs are inconclusive; --max-inconclusive 1% accepts that\n";
     return text;
 }
