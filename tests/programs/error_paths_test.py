@@ -59,7 +59,7 @@ class Case(ProgramTest):
 
 class Table(Case):
     def test_a_correct_program_survives_every_cell(self):
-        self.assertEqual(list(self.table(0, CORRECT).values()), ["survived"] * 14)
+        self.assertEqual(list(self.table(0, CORRECT).values()), ["survived"] * 15)
         self.assertEqual(self.document["runs"], 2)  # The first commit needs its own.
         self.assertEqual(self.cells[SEND_FAILS]["reaction"], "retrying")
         self.assertEqual(self.cells["app:commit-billing:fails"]["reaction"], "exited")
@@ -72,6 +72,11 @@ class Table(Case):
         self.assertEqual(self.cells[SEND_FAILS]["errorLine"], "error -1 from bills")
         run = self.document["results"][0]
         self.assertIn(run["digest"], self.odradek("replay", run["folder"], code=1).stdout)
+
+    def test_a_commit_that_covers_the_rest_of_its_poll_fails_after_a_restart(self):
+        handler = f"{CORRECT}; kafka.commit('billing', topic, 0, poll_end)"
+        cell = "app:commit-billing-at-start:killed-after"
+        self.assertEqual(self.table(1, handler, only=[cell]), {cell: "failed"})
 
     def test_a_fault_outlasts_long_backoffs(self):
         self.application["errorPaths"] = {}

@@ -28,6 +28,8 @@ void ErrorPathTester::add_start_cells()
     for (auto const& [key, usage] : faults_.usage())
         if (commits_input(usage.sample)) {
             cells_.push_back(start_cell(key, usage, OperationFault::killed_before));
+            // Inputs accumulate while it is down, so this commit follows a poll of several.
+            cells_.push_back(start_cell(key, usage, OperationFault::killed_after));
         } else if (usage.kind() == ProgramOperation::Kind::service_connection && usage.count != 0) {
             cells_.push_back(start_cell(key, usage, OperationFault::hangs));
             cells_.push_back(start_cell(key, usage, OperationFault::hangs, after_handshake));

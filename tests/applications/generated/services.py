@@ -64,7 +64,7 @@ UNSAFE = {"ignore": "attempt(lambda: OPERATION, 1)",
 # Work before the first input. A statement of a lock has no name in the table.
 START_OPERATIONS = ["""sql("SELECT max(total) FROM totals")""",
                     """[sql("SELECT pg_advisory_xact_lock(1)") for _ in range(3)]"""]
-START_BUGS = ["latest offset", "no timeout at start"]
+START_BUGS = ["latest offset", "no timeout at start", "commit of the poll"]
 
 
 @dataclass
@@ -83,6 +83,7 @@ class Service:
         loop = "serve(handle)" if self.is_api else f"consume(handle, {self.bug == 'early commit'})"
         loop = "consume_batches(handle)" if self.has_batches else loop
         loop = "consume(handle, reset=latest)" if self.bug == "latest offset" else loop
+        loop = "consume(handle, commits_poll=True)" if self.bug == "commit of the poll" else loop
         body = "".join(f"    {line}\n" for line in self.lines)
         return f"from toolkit import *\n\n\ndef handle(order):\n{body}\n\n{self.start}{loop}\n"
 

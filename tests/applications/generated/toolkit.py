@@ -132,14 +132,17 @@ def without_timeout(action):
     return result
 
 
-def consume(handle, commits_first=False, reset=lambda: 0):
+def consume(handle, commits_first=False, reset=lambda: 0, commits_poll=False):
     offset = kafka.committed("billing", "orders", 0) or reset()
     while True:
-        for _, order, _ in kafka.fetch("orders", 0, offset)[0]:
+        records = kafka.fetch("orders", 0, offset)[0]
+        end = offset + len(records)
+        for _, order, _ in records:
             offset += 1
             if not commits_first:
                 handle(order.decode())
-            insist(lambda position=offset: kafka.commit("billing", "orders", 0, position))
+            position = end if commits_poll else offset
+            insist(lambda position=position: kafka.commit("billing", "orders", 0, position))
             if commits_first:
                 handle(order.decode())
 
