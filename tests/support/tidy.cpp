@@ -204,7 +204,8 @@ std::vector<Ban> const& bans()
          "nothing here may know the date; a run's time is sim::Instant"},
         {{"steady_clock", "clock_gettime"},
          all,
-         {"tools/"},  // They report how long a run took.
+         {"tools/",                                // They report how long a run took.
+          "tests/supervisor/supervisor_test.cpp"},  // It tests that the clock can be read.
          "a run's time is sim::Instant; only tools measure wall time"},
         {{"random_device"},
          all,
@@ -226,6 +227,7 @@ std::vector<Ban> const& bans()
           "model/cluster/outcome/control_run.cpp",  // The same.
           "tools/cli/explore/search/trial.cpp",  // A counter, of which only differences are used.
           "tools/cli/host/supervisor/host/processor",  // A cache of the processor's constants.
+          "tools/cli/host/supervisor/host/shared_traps",  // It mirrors a setting of the thread.
           "model/base/switches/hits.cpp"},  // A run only writes hits, and cannot read them.
          "two engines may live in one process; pass what is needed"},
         {{"sleep", "usleep", "nanosleep", "sleep_for", "sleep_until"},

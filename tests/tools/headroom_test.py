@@ -274,9 +274,9 @@ class Processing(unittest.TestCase):
         case["workloads"]["p"]["key"] = {"gen": "uniform", "cardinality": 1}
         self.assertEqual(headroom(case, "--strict", code=0)["processing"]["result"], "ok")
         case["workloads"]["g"]["processingPerRecord"] = "7ms"
-        for options, result in (([], "risk"), (["--strict"], "failed"),
-                                (["--strict", "--accept", "headroom:processing"], "accepted")):
-            rows = headroom(case, *options, code=int(result == "failed"))
+        for options, result in (("", "risk"), ("--strict", "failed"),
+                                ("--strict --accept headroom:processing", "accepted")):
+            rows = headroom(case, *options.split(), code=int(result == "failed"))
             self.assertEqual(rows["processing"]["result"], result)
 
     def test_a_time_per_poll_counts_for_full_polls(self) -> None:

@@ -80,8 +80,8 @@ class KeepingUp(unittest.TestCase):
 
     def test_random_faults_count_for_a_backlog_by_the_time_that_they_take(self):
         # The consumer is 88 % busy, and each fault takes a share of its time.
-        link = {"do": "link", "target": "controller:0", "with": {"latency": "1ms"}}
-        pause = {"do": "pause", "target": "client:billing"}
+        link: dict = {"do": "link", "target": "controller:0", "with": {"latency": "1ms"}}
+        pause: dict = {"do": "pause", "target": "client:billing"}
         for fault, length, least, most in ((link, "1s", 0, 0), (pause, "50ms", 0, 0),
                                            (pause, "1500ms", 25, 40)):
             given = healthy("classic")
