@@ -240,7 +240,6 @@ Instant BrokerMachine::take_fetched(Instant now, Peer leader, FetchResponse cons
     for (FetchPartitionResponse const& partition : response.partitions)
         if (!partition.batches.empty())
             add_running(now, {last, partition.partition, std::nullopt});
-    fetchers_free_at_ = std::max(fetchers_free_at_, last);
     return last;
 }
 
@@ -256,7 +255,6 @@ Instant BrokerMachine::sends(Instant now, Sending const& message)
     // The fetcher that has just appended sends the next fetch.
     Instant const sent = run_work(now, costs::send_replica_fetch.of({}));
     fetchers_of(message.peer).threads.occupy(0, now, sent);
-    fetchers_free_at_ = std::max(fetchers_free_at_, sent);
     return sent;
 }
 
@@ -303,12 +301,9 @@ Instant BrokerMachine::work(Threads& threads, std::size_t thread, Instant arriva
 
 BrokerMachine::Connection& BrokerMachine::connection_of(RequestId const& request)
 {
-    std::uint32_t& hint = connection_hints_[request.connection % connection_hints_.size()];
-    auto place = hint < connections_.size() && connections_[hint].number == request.connection
-                     ? connections_.begin() + hint
-                     : std::ranges::lower_bound(connections_, request.connection, {},
-                                                &Connection::number);
-    hint = static_cast<std::uint32_t>(place - connections_.begin());
+    auto place = std::lower_bound(
+        connections_.begin(), connections_.end(), request.connection,
+        [](Connection const& known, std::uint32_t number) { return known.number < number; });
     if (place == connections_.end() || place->number != request.connection)
         place = connections_.insert(place, {request.connection, request.generation + 1, 0, false});
     if (place->generation != request.generation) {
@@ -339,8 +334,6 @@ std::size_t BrokerMachine::busy_at(Instant time) const
 std::size_t BrokerMachine::count_busy_at(Instant time) const
 {
     std::size_t busy = network_.busy_at(time) + handlers_.busy_at(time);
-    if (time >= fetchers_free_at_)
-        return busy;
     for (Fetchers const& fetchers : fetchers_)
         busy += fetchers.threads.busy_at(time);
     return busy;
@@ -366,7 +359,6 @@ void BrokerMachine::apply_pause(Instant from, Duration length)
     handlers_.apply_pause(from, length);
     for (Fetchers& fetchers : fetchers_)
         fetchers.threads.apply_pause(from, length);
-    fetchers_free_at_ = fetchers_free_at_ + length;
     locks_.apply_pause(from, length);
 }
 

@@ -9,7 +9,6 @@
 #pragma once
 
 #include <cstddef>
-#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -122,7 +121,6 @@ private:
     std::int64_t fetch_buffer_;
     std::size_t fetchers_for_leader_;
     std::vector<Fetchers> fetchers_;  // In the order in which leaders were followed.
-    Instant fetchers_free_at_;
     RequestMemory memory_;
     Heap heap_;
     std::int64_t out_of_memory_{0};
@@ -131,7 +129,6 @@ private:
     LogLocks locks_;
     std::map<TopicId, Codec> topic_codecs_;
     std::vector<Connection> connections_;  // Sorted by number.
-    std::array<std::uint32_t, 251> connection_hints_{};
     std::size_t next_thread_{0};
     std::vector<RunningAppend> running_;
     // A handler prepares its responses sequentially during this interval.
