@@ -12,6 +12,7 @@
 #include "model/serving/error_paths/cell_plan.h"
 #include "model/serving/error_paths/start_rows.h"
 #include "model/serving/error_paths/tester.h"
+#include "model/serving/formats/program_text.h"
 
 namespace odradek::kafka::serving {
 
