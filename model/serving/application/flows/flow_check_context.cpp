@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "model/serving/application/flows/id_trail.h"
 #include "model/serving/formats/program_text.h"
 
 namespace odradek::kafka::serving {
@@ -170,7 +169,7 @@ void FlowCheckContext::report(LawId invariant, check::Violation found) const
 {
     found.signature = flow.name;
     if (check::Violation* const earlier = findings.verdicts.find(invariant, found.partition)) {
-        bool const is_listed = IdSearch(found.item_id).occurs_in(earlier->what);
+        bool const is_listed = found.item_id == earlier->item_id;
         earlier->what += "; in another flow, " + found.what;
         // With a count of 0, the same inputs miss a later output.
         if (found.count != 0 && !is_listed && found.parts.title != earlier->parts.title)
