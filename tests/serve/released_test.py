@@ -46,6 +46,14 @@ class ReleaseCase(unittest.TestCase):
     def stored(self, path):
         return json.loads((self.root / path).read_text())
 
+    def serve_data(self, *options):
+        """Serves the sample's data folder. It ages with the wall clock, so nothing may expire."""
+        scenario = self.stored("serve.json")
+        scenario["cluster"].setdefault("config", {}).update(
+            {"log.retention.ms": -1, "offsets.retention.minutes": 2**31 - 1})
+        return Server(scenario, *options, "--backend", "posix", "--data",
+                      str(self.root / "serve-data"))
+
     def call(self, codes, *words):
         done = odradek(*words, cwd=self.root)
         self.assertIn(done.returncode, codes, done)
@@ -73,8 +81,7 @@ class ReleasedTest(ReleaseCase):
 
     def test_a_data_folder_keeps_its_topics_records_transactions_and_offsets(self):
         self.call([0], "storage", "verify", "serve-data")
-        options = ["--backend", "posix", "--data", str(self.root / "serve-data")]
-        with Server(self.stored("serve.json"), *options) as server:
+        with self.serve_data() as server:
             client = Orders(server)
             values = client.all_values()
             self.assertEqual([values[i] for i in (0, 1, 2, 4)], [b"first", b"second", b"a", b"a"])
@@ -134,13 +141,9 @@ class ReleasedTest(ReleaseCase):
 class SecurityAndServicesTest(ReleaseCase):
     release = "17fc97fe"
 
-    def serve(self):
-        return Server(self.stored("serve.json"), "--schema-registry", "--backend", "posix",
-                      "--data", str(self.root / "serve-data"))
-
     def test_a_data_folder_keeps_its_users_and_acls(self):
         self.call([0], "storage", "verify", "serve-data")
-        with self.serve() as server:
+        with self.serve_data("--schema-registry") as server:
             for user, mechanism, error in (("carol", SHA256, 0), ("dave", SHA512, TOPIC_DENIED)):
                 with closing(Connection(server.brokers[1])) as connection:
                     login = log_in(connection, user, f"{user}-secret", mechanism)
@@ -149,7 +152,7 @@ class SecurityAndServicesTest(ReleaseCase):
         self.assertEqual((code, only_run(result)["records"]["inLog"]), (0, 2))
 
     def test_a_data_folder_keeps_its_schemas(self):
-        with self.serve() as server:
+        with self.serve_data("--schema-registry") as server:
             url = server.ready["schemaRegistry"]
             self.assertEqual(call(url, "GET", "/subjects")[1],
                              ["address", "note", "order", "point"])
