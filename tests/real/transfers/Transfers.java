@@ -35,6 +35,7 @@ public final class Transfers {
     private static final AtomicLong FAILED = new AtomicLong();
     private static final AtomicLong READ = new AtomicLong();
     private static final AtomicLong SLOWEST_NS = new AtomicLong();
+    private static final AtomicLong LATEST_DUE_NS = new AtomicLong();
     private static final List<TopicPartition> PARTITIONS = new ArrayList<>();
 
     private Transfers() {}
@@ -45,7 +46,8 @@ public final class Transfers {
         switch (arguments[0]) {
             case "create" -> create(with);
             case "store" -> store(with.get("records").asInt(), with.get("size").asInt());
-            case "write" -> write(with.get("intervalNs").asLong(), with.get("size").asInt());
+            case "write" -> write(with.get("intervalNs").asLong(), with.get("size").asInt(),
+                with.get("transactionRecords").asInt());
             case "read" -> new Thread(Transfers::read).start();
             case "config" -> configure(with);
             case "reassign" -> reassign(with.get("partitions"));
@@ -77,8 +79,12 @@ public final class Transfers {
         return value;
     }
 
-    private static KafkaProducer<byte[], byte[]> producer() {
-        return new KafkaProducer<>(CONFIG, new ByteArraySerializer(), new ByteArraySerializer());
+    private static KafkaProducer<byte[], byte[]> producer(boolean transactional) {
+        Map<String, Object> config = new HashMap<>(CONFIG);
+        if (transactional) {
+            config.put("transactional.id", "shop");
+        }
+        return new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
     private static void count(Exception error) {
@@ -88,7 +94,7 @@ public final class Transfers {
     /** Writes that many records to each partition, as fast as possible. */
     private static void store(int records, int size) {
         byte[] value = randomBytes(size);
-        try (var producer = producer()) {
+        try (var producer = producer(false)) {
             for (int i = 0; i < records * PARTITIONS.size(); i++) {
                 producer.send(new ProducerRecord<>(TOPIC, i % PARTITIONS.size(), null, value),
                     (metadata, error) -> count(error));
@@ -96,14 +102,29 @@ public final class Transfers {
         }
     }
 
-    private static void write(long intervalNs, int size) {
+    /** A write's delay counts from its due time, because a commit blocks the later writes. */
+    private static void write(long intervalNs, int size, int transactionRecords) {
         byte[] value = randomBytes(size);
-        var producer = producer();
+        boolean transactional = transactionRecords > 0;
+        var producer = producer(transactional);
+        if (transactional) {
+            producer.initTransactions();
+        }
+        long start = System.nanoTime();
+        var sent = new AtomicLong();
         Executors.newSingleThreadScheduledExecutor().scheduleAtFixedRate(() -> {
-            long sent = System.nanoTime();
+            long number = sent.getAndIncrement();
+            if (transactional && number % transactionRecords == 0) {
+                if (number > 0) {
+                    producer.commitTransaction();
+                }
+                producer.beginTransaction();
+            }
+            long due = start + number * intervalNs;
             producer.send(new ProducerRecord<>(TOPIC, value), (metadata, error) -> {
                 count(error);
-                SLOWEST_NS.accumulateAndGet(System.nanoTime() - sent, Math::max);
+                LATEST_DUE_NS.set(due);
+                SLOWEST_NS.accumulateAndGet(System.nanoTime() - due, Math::max);
             });
         }, 0, intervalNs, TimeUnit.NANOSECONDS);
     }
@@ -142,6 +163,7 @@ public final class Transfers {
         return Map.of("brokers", ADMIN.describeCluster().nodes().get().size(),
             "moving", ADMIN.listPartitionReassignments().reassignments().get().size(),
             "outOfSync", missing, "written", WRITTEN.get(), "failed", FAILED.get(),
-            "read", READ.get(), "slowestNs", SLOWEST_NS.get());
+            "read", READ.get(), "slowestNs", SLOWEST_NS.get(),
+            "behindNs", System.nanoTime() - LATEST_DUE_NS.get());
     }
 }

@@ -38,6 +38,12 @@ def quantity(text: str) -> float:
     return int(number) * UNITS[unit]
 
 
+def write_parameters(workload: Json) -> Json:
+    return {"intervalNs": round(1e9 / quantity(workload["rate"])),
+            "size": workload["value"]["size"],
+            "transactionRecords": workload.get("transactions", {}).get("records", 0)}
+
+
 def execute(command: str) -> None:
     toolchains.output_of(*command.split())
 
@@ -165,8 +171,7 @@ class Run:
         actions: list[tuple[float, Callable[[], object]]] = []
         for workload in self.scenario["workloads"].values():
             start = partial(self.client, "read") if workload["type"] == "reader" else partial(
-                self.client, "write", {"intervalNs": round(1e9 / quantity(workload["rate"])),
-                                       "size": workload["value"]["size"]})
+                self.client, "write", write_parameters(workload))
             actions += workload.get("count", 1) * [(quantity(workload["start"]), start)]
         for step in self.scenario["timeline"]:
             if step["do"] == "disk-wipe":
@@ -192,9 +197,10 @@ class Run:
                               and readers * state["written"] - state["read"] < 40)
         load = os.getloadavg()[0]
         time.sleep(5)  # Writes that were waiting at the end count too.
-        last = json.loads(self.client("state"))
+        last = self.wait_until(lambda state: state["behindNs"] < 1e9)
         return {"seconds": round(end["time"] - begin["time"], 1),
                 "beginsAt": round(begin["time"] - zero, 1),
+                "delayAtBegin": round(begin["behindNs"] / 1e9, 2),
                 "slowestWrite": round(last["slowestNs"] / 1e9, 2), "failedWrites": last["failed"],
                 "load": round(load, 1)}
 

@@ -5,7 +5,7 @@ import json
 import sys
 import unittest
 
-from compare import HERE, RECORD, SCENARIOS, is_close, simulate
+from compare import HERE, RECORD, SCENARIOS, TOLERANCE, is_close, simulate
 
 sys.path.append(str(HERE.parents[1]))
 from launcher import main
@@ -26,6 +26,12 @@ class Transfers(unittest.TestCase):
                 for real in real_runs(name):
                     with self.subTest(name, seed=seed):
                         self.assertTrue(is_close(simulated, real), (simulated, real))
+
+    def test_a_rebuild_delays_transactions_as_long_as_on_kafka(self) -> None:
+        simulated = simulate(SCENARIOS["rebuild-transactions"])
+        for real in real_runs("rebuild-transactions"):
+            self.assertAlmostEqual(simulated["slowestWrite"], real["slowestWrite"],
+                                   delta=TOLERANCE * real["slowestWrite"])
 
     def test_another_limit_does_not_match(self) -> None:
         for rate in ("8MB/s", "20MB/s"):
