@@ -193,6 +193,37 @@ class SharedDatabase:
         return f"a skipped update in {tables} tables"
 
 
+class InitFiles:
+    """Init scripts read the container's other files, in each of these ways."""
+    needs = ["postgresql"]
+    READERS = {"2.sh": "psql </docker-entrypoint-initdb.d/row.txt",
+               "3.sh": 'psql -f "$(dirname "$0")/row.txt"',
+               "4.sh": "cd /docker-entrypoint-initdb.d; psql -f parts/row.sql",
+               "5.sh": 'for file in /seeds/*.sql; do psql -f "$file"; done',
+               "6.sql": r"\i /docker-entrypoint-initdb.d/parts/row.sql",
+               "7.sql": "COPY seen FROM '/tmp/odradek-rows.csv';"}
+
+    def test(self, launcher, _arguments):
+        count = "psql -Atc \"SELECT count(*) FROM seen WHERE path = '/' || 'seeds/x'\""
+        scripts = {"1.sql": "CREATE TABLE seen (path text);", **self.READERS,
+                   "8.sh": f"test $({count}) = {len(self.READERS)}"}
+        files = {"sql/row.sql": "INSERT INTO seen VALUES ('/seeds/x');", "rows.csv": "/seeds/x\n"}
+        (launcher.folder / "sql").mkdir()
+        for name, text in (scripts | files).items():
+            (launcher.folder / name).write_text(text)
+        (launcher.folder / "compose.yaml").write_text(json.dumps({"services": {"db": {
+            "image": "postgres", "volumes": [
+                "./sql:/seeds", "./rows.csv:/tmp/odradek-rows.csv",
+                "./sql:/docker-entrypoint-initdb.d/parts",
+                "./sql/row.sql:/docker-entrypoint-initdb.d/row.txt",
+                *(f"./{name}:/docker-entrypoint-initdb.d/{name}" for name in scripts)]}}}))
+        for code, row in (2, files["sql/row.sql"]), (65, ""):  # The cache must notice the change.
+            (launcher.folder / "sql/row.sql").write_text(row)
+            odradek(launcher, launcher.folder, code, "test", "compose.yaml", "--allow-programs",
+                    "--program=app=sleep 999")
+        return f"{len(self.READERS)} ways to read a file"
+
+
 class DualWrite(SharedDatabase):
     def test(self, launcher, arguments):
         scenario = self.start(launcher)
@@ -287,6 +318,7 @@ class Migration(migrations.Migration):
 CASES = {
     "status-starter": Status(),
     "shop": Shop(),
+    "init-files-starter": InitFiles(),
     "dual-write-starter": DualWrite(
         "postgresql", {"api": SQL_INSERTS[:1], "first": ["SELECT 1"], "second": ["SELECT 1"]}),
     "updates-starter": SharedDatabase("postgresql", {"api": SQL_INSERTS, "sink": SQL_UPDATES}),

@@ -70,7 +70,7 @@ bool check_service(Decoder& decoder, Fields& fields, ServiceSpec& service)
     if (service.type == ServiceType::schema_registry) {
         for (char const* const name :
              {"command", "env", "ready", "files", "schema", "database", "user", "arguments",
-              "otherDatabases", "otherUsers", "cwd", "envFile", "dependsOn", "readyPath"})
+              "otherDatabases", "otherUsers", "cwd", "envFile", "dependsOn", "readyPath", "image"})
             fields.refuse(name, fmt::format("the built-in registry has no \"{}\"", name),
                           R"(remove it; schema files belong in the section "schemas")");
         if (Workload const* const other = decoder.scenario().registry())
@@ -80,6 +80,8 @@ bool check_service(Decoder& decoder, Fields& fields, ServiceSpec& service)
         return true;
     }
     if (!service.is_database()) {
+        fields.refuse("image", R"("image" applies only to a program or a database)",
+                      R"(prepare the service's "files")");
         for (char const* const name :
              {"schema", "database", "user", "arguments", "otherDatabases", "otherUsers"})
             fields.refuse(name, fmt::format("\"{}\" applies only to a database", name),
@@ -102,6 +104,23 @@ bool check_service(Decoder& decoder, Fields& fields, ServiceSpec& service)
 constexpr Shape service_shape =
     shape<ServiceSpec, check_service>("a service", service_fields).notes();
 
+constexpr std::array database_image_fields{
+    field<&ImageSpec::context>("context", "Folder of the sources.").quiet(),
+    field<&ImageSpec::copies>("copy", "Files and folders, each as SOURCE:/TARGET.").quiet(),
+};
+
+bool check_database_image(Decoder& decoder, Fields& fields, ImageSpec& image)
+{
+    for (std::string const& entry : image.copies)
+        if (std::size_t const colon = entry.find(":/"); colon == 0 || colon == entry.npos)
+            decoder.error(*fields.get("copy"), "expected SOURCE:/TARGET",
+                          R"(for example, "seed.csv:/data/seed.csv")");
+    return true;
+}
+
+constexpr Shape database_image_shape =
+    shape<ImageSpec, check_database_image>("a database's image", database_image_fields);
+
 constexpr std::array service_process_fields{
     field<&ExternalWorkload::command>(
         "command", "Server and its arguments, used only with --allow-programs. It must stay in the "
@@ -114,6 +133,9 @@ constexpr std::array service_process_fields{
     field<&ExternalWorkload::port>("port", "TCP port of the service. Required with `command`.")
         .within(1, UINT16_MAX),
     directory_field,
+    field<&ExternalWorkload::image>(
+        "image", "Files that a database's `schema` reads by their paths in a container.")
+        .as(database_image_shape),
     env_file_field,
     aliases_field,
     dependencies_field,

@@ -111,7 +111,8 @@ bool add_program_directories(ProgramSettings& settings, kafka::Scenario const& s
     bool has_any = false;
     for (kafka::Workload const& workload : scenario.workloads)
         if (auto const* const process = std::get_if<kafka::ExternalWorkload>(&workload.is);
-            process != nullptr && (!process->directory.empty() || process->image)) {
+            process != nullptr &&
+            (!process->directory.empty() || (process->image && !process->service))) {
             ProgramSettings::Command& command = settings.commands.at(workload.name);
             // A seed must not depend on the way in which the scenario's path was written.
             std::filesystem::path folder =

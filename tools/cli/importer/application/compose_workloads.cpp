@@ -5,7 +5,9 @@
 #include <fmt/ranges.h>
 
 #include "model/base/text/encodings.h"
+#include "tools/cli/host/whole_file.h"
 #include "tools/cli/importer/application/compose_service.h"
+#include "tools/cli/importer/application/container_files.h"
 #include "tools/cli/importer/application/host_command.h"
 #include "tools/cli/importer/application/interpolation.h"
 #include "tools/cli/importer/input/input_error.h"
@@ -117,6 +119,34 @@ void add_service_addresses(ComposeService const& service, std::int32_t usual, Dr
             json["aliases"].push_back(name);
 }
 
+// Lists the container's files if an init script may read them. Another mount can be large, as that
+// of the database's own data, so a script must name it or its folder.
+void add_init_files(ImageLayout const& files, DraftJson& json)
+{
+    static Pattern const relative(R"(dirname|BASH_SOURCE|\$\{0%|\\ir\s|\\include_relative)");
+    std::string scripts;
+    for (std::string const& file : files.list("/docker-entrypoint-initdb.d"))
+        if (file.ends_with(".sh") || file.ends_with(".sql") || file.ends_with(".js"))
+            scripts += cli::read_file(file) + "\n";
+    auto const is_named = [&](std::filesystem::path const& path) {
+        return path.has_relative_path() && scripts.find(path.string()) != std::string::npos;
+    };
+    DraftJson copies;
+    bool is_needed = relative.occurs_in(scripts) || is_named("/docker-entrypoint-initdb.d");
+    for (auto const* const entries : {&files.copies, &files.mounts})
+        for (ImageFile const& entry : *entries)
+            for (auto const& source : copied_files(files.context, entry.source)) {
+                bool const is_read =
+                    is_named(normal_path(entry.target)) ||
+                    (!is_folder(files.context / source) && is_named(entry.target.parent_path()));
+                is_needed |= is_read;
+                if (is_read || entry.target.string().starts_with("/docker-entrypoint-initdb.d"))
+                    add_once(copies, fmt::format("{}:{}", source.string(), entry.target.string()));
+            }
+    if (is_needed && !copies.empty())
+        json["image"] = {{"context", files.context.string()}, {"copy", copies}};
+}
+
 void read_init_scripts(ComposeService const& service, DraftJson& json, ScenarioDraft& draft)
 {
     bool const is_mongodb = json["type"] == "mongodb";
@@ -132,6 +162,7 @@ void read_init_scripts(ComposeService const& service, DraftJson& json, ScenarioD
     for (ImageFile const& mount : files.mounts)
         if (contains_one_of(mount.target.string(), {"initdb.d"}) && !files.exists(mount))
             draft.left_out["not found"].push_back(normal_path(files.context / mount.source));
+    add_init_files(files, json);
     if (!needs_variables)
         return;
     for (std::string const& file : service.env_files)

@@ -73,8 +73,9 @@ CommandOutput run_at_start_date([[maybe_unused]] supervisor::Launch const& launc
 // Runs a database's own tools in a temporary directory.
 class DatabaseBuilder {
 public:
-    DatabaseBuilder(std::string name, kafka::ServiceSpec const& spec, Database const& database)
-        : name_(std::move(name)), spec_(spec), database_(database)
+    DatabaseBuilder(std::string name, kafka::ServiceSpec const& spec, InitFiles const& init_files,
+                    Database const& database)
+        : name_(std::move(name)), spec_(spec), init_files_(init_files), database_(database)
     {
         create_empty_directory(files_);
         hand_over_to_unprivileged_user(scratch_.path(), scratch_.path() + "/work");
@@ -107,9 +108,11 @@ private:
     std::string load_script() const
     {
         std::string text = database_.prepare + "\n";
+        std::string const image = scratch_.path() + "/image";
+        copy_init_files(init_files_, image);
         for (std::string const& file : spec_.schema) {
-            std::string source = file;
-            std::string const all = read_file(file);
+            std::string source = init_file_copy(init_files_, image, file);
+            std::string const all = read_file(source);
             if (std::string const loadable = loadable_script(all, spec_); loadable != all) {
                 source = fmt::format("{}/up-{}.sql", scratch_.path(), text.size());
                 write_file(source, loadable);
@@ -214,6 +217,7 @@ private:
 
     std::string name_;
     kafka::ServiceSpec const& spec_;
+    InitFiles const& init_files_;
     Database const& database_;
     ScratchDirectory scratch_{"odradek-programs-"};
     std::string socket_{scratch_.path() + "/work"};
@@ -223,7 +227,7 @@ private:
 };
 
 std::string database_cache_key(Database const& database, kafka::ServiceSpec const& spec,
-                               ProgramSettings const& settings)
+                               InitFiles const& init_files, ProgramSettings const& settings)
 {
     std::string const& server = database.private_server.front();
     sim::Digest digest;
@@ -233,6 +237,8 @@ std::string database_cache_key(Database const& database, kafka::ServiceSpec cons
                            database.initialize, database.prepare, settings.real_time));
     for (std::string const& file : spec.schema)
         digest.add(read_file(file));
+    for (auto const& [target, source] : init_files)
+        digest.add(target.string() + "\n" + read_file(source));
     return digest.text();
 }
 
@@ -268,15 +274,16 @@ void add_to_database_cache(std::string const& files, std::string const& entry)
 }  // namespace
 
 std::string prepare_database_files(std::string const& name, kafka::ServiceSpec const& spec,
-                                   Database const& database, ProgramSettings const& settings)
+                                   InitFiles const& init_files, Database const& database,
+                                   ProgramSettings const& settings)
 {
     std::filesystem::path const cache = cache_directory("databases", "database files");
-    std::string const entry = cache / database_cache_key(database, spec, settings);
+    std::string const entry = cache / database_cache_key(database, spec, init_files, settings);
     std::error_code absent;
     std::filesystem::last_write_time(entry, std::filesystem::file_time_type::clock::now(), absent);
     if (std::filesystem::is_directory(entry, absent))
         return entry;
-    DatabaseBuilder builder(name, spec, database);
+    DatabaseBuilder builder(name, spec, init_files, database);
     add_to_database_cache(builder.build(settings), entry);
     remove_unused_databases(cache);
     return entry;

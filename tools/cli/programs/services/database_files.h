@@ -5,12 +5,14 @@
 
 #include "tools/cli/programs/program_run.h"
 #include "tools/cli/programs/services/databases.h"
+#include "tools/cli/programs/services/init_files.h"
 
 namespace odradek::cli {
 
 // Returns the cached directory, which must not be changed. `spec.schema` must list files, not
 // folders. Throws a UserError with the server's or client's output if a step fails.
 std::string prepare_database_files(std::string const& name, kafka::ServiceSpec const& spec,
-                                   Database const& database, ProgramSettings const& settings);
+                                   InitFiles const& init_files, Database const& database,
+                                   ProgramSettings const& settings);
 
 }  // namespace odradek::cli

@@ -9,6 +9,7 @@ sources += files(
   'database_files.cpp',
   'databases.cpp',
   'mongodb_client.cpp',
+  'init_files.cpp',
   'program_variables.cpp',
   'python_bytecode.cpp',
   'schema_files.cpp',

@@ -79,7 +79,9 @@ static Database prepare_database(kafka::Workload const& workload,
     database.script_variables.insert(command.environment.begin(), command.environment.end());
     command.arguments = database.server;
     command.stop_signal = database.stop_signal;
-    command.files = prepare_database_files(workload.name, spec, database, settings);
+    InitFiles const init_files =
+        list_init_files(process.image.value_or(kafka::ImageSpec{}), settings.directory);
+    command.files = prepare_database_files(workload.name, spec, init_files, database, settings);
     settings.commands[workload.name] = std::move(command);
     settings.database_variables.insert(database.client_variables.begin(),
                                        database.client_variables.end());

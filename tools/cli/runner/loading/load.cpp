@@ -160,6 +160,8 @@ static void locate_program_files(kafka::ReadResult& read, std::string const& fil
             if (!process->service)
                 continue;
             locate(process->service->files, workload.source.file);
+            if (process->image)
+                locate(process->image->context, workload.source.file);
             for (std::string& path : process->service->schema)
                 locate(path, workload.source.file);
         }
