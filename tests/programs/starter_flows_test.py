@@ -1,5 +1,6 @@
 """Tests how the starter follows IDs, spreads its inputs and handles failed starts."""
 
+import itertools
 import json
 import shlex
 
@@ -111,6 +112,61 @@ class Inputs(FlowCase):
         self.assertEqual(code, 0, run)
         log = self.directory / run["folder"] / "programs/app-0.log"
         self.assertEqual(log.read_text().count("start call"), 2)
+
+
+class SkippedWrites(FlowCase):
+    """A worker reports a status for each record, and a report for each new value of one field."""
+
+    EXAMPLE = {"requestId": "a", "orgId": 11789772, "region": "north", "format": "short",
+               "cluster": "5d5892d3-1f74-4ccf-91af-548dfc9767aa"}
+    WORKER = ("import json; order = json.loads(value); seen = vars(kafka).setdefault('seen', set())\n"
+              "send = lambda topic, text: kafka.produce(topic, 0, [(None, str(text).encode())])\n"
+              "send('status', order['requestId']); gate = order['{0}']\n"
+              "if gate not in seen and {2}: send('reports', {1})\n"
+              "elif gate in seen and {3}: send('repeats', order['requestId'])\n"
+              "seen.add(gate)")
+
+    def tags(self, field, report, is_valid="True", reports_repeats=False):
+        handler = self.WORKER.format(field, report, is_valid, reports_repeats)
+        self.start("--record", "orders=" + json.dumps(self.EXAMPLE),
+                   worker=fixture("small_worker", handler, "status", "reports", "repeats"))
+        return self.scenario.get("tags", [])
+
+    def test_the_deciding_field_is_varied(self):
+        for field, report in itertools.product(["cluster", "orgId", "format"], ["gate", "1"]):
+            with self.subTest(field=field, report=report):
+                self.assertEqual(self.tags(field, report), [])
+                self.assertIn(f"Each input gets a new {field}.", str(self.scenario["_remarks"]))
+
+    def test_a_write_that_no_other_value_causes_is_unchecked(self):
+        self.assertEqual(self.tags("region", "gate", "gate == 'north'"),
+                         ["unchecked:worker:produce-reports"])
+        self.assertIn("`produce reports` of worker is unchecked", self.done.stdout)
+
+    def test_a_new_value_must_not_end_another_write(self):
+        self.assertIn("unchecked:worker:produce-reports", self.tags("cluster", "1", "True", True))
+
+    def test_the_write_of_a_login_is_not_that_of_an_input(self):
+        handler = "send(id, topic='logins' if '/login' in head else 'orders'); response = id"
+        self.start("--login", "curl -XPOST localhost:8000/login", *ORDER,
+                   api=fixture("small_api", handler))
+        self.assertNotIn("tags", self.scenario)
+
+
+class Rejections(FlowCase):
+    def test_each_sign_of_a_rejected_example_leaves_it_unchecked(self):
+        signs = [("orders.DLT", "pass", "orders.DLT"), ("dead-letters", "pass", "dead-letters"),
+                 ("parked", "print('12:00 ERR cannot parse', key)", "worker"),
+                 ("parked", """print('{"level":"error","msg":"bad"}')""", "worker"),
+                 ("parked", "print('ValueError: no')", "worker"),
+                 ("parked", "print('INFO done, errors=0')", None)]
+        for topic, line, name in signs:
+            with self.subTest(topic=topic, line=line):
+                handler = f"kafka.produce('{topic}', 0, [(key, value)]); {line}"
+                self.start(*RECORD, worker=fixture("small_worker", handler, topic))
+                self.assertEqual(self.scenario.get("tags"), name and ["unchecked:" + name])
+                self.assertEqual("example is rejected" in " ".join(self.done.stdout.split()),
+                                 bool(name))
 
 
 class Starts(FlowCase):

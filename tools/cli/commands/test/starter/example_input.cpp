@@ -179,7 +179,51 @@ bool is_token_body(std::string const& body)
     return token.matches(body) && !word.matches(body);
 }
 
+// The groups are the text up to the next value, the field's name, and the value.
+std::optional<importer::Captures> consume_example_field(std::string_view& text)
+{
+    static importer::Pattern const field(
+        R"re((?s)^(.*?(\w*)(?:" : "|" : |=|/)))re"
+        R"re(((?:[\w@.\x80-\xff-]|\x20\b|\{id[:\w.-]*\}|\{uuid\})+))re");
+    return field.consume(text);
+}
+
+std::string template_text(DraftJson const& example)
+{
+    return example.is_string() ? example.get<std::string>() : example.dump();
+}
+
 }  // namespace
+
+std::vector<std::pair<std::string, std::string>> constant_fields(DraftJson const& example)
+{
+    std::vector<std::pair<std::string, std::string>> fields;
+    std::string const text = template_text(example);
+    for (std::string_view rest = text; auto const found = consume_example_field(rest);)
+        if (!has_marks((*found)[3]))
+            fields.emplace_back((*found)[2], (*found)[3]);
+    return fields;
+}
+
+DraftJson with_varied_values(DraftJson const& example, FieldValues const& values)
+{
+    std::string const text = template_text(example);
+    for (bool const only_ids : {true, false}) {  // A quantity may equal a customer's ID.
+        std::string varied;
+        std::string_view rest = text;
+        while (auto const found = consume_example_field(rest)) {
+            std::string const value{(*found)[3]};
+            bool const varies = values.contains(value) &&
+                                (!only_ids || plain_field_name((*found)[2]).ends_with("id"));
+            varied.append((*found)[1])
+                .append(varies ? marked_in_place(value).value_or(marked_with_counter(value))
+                               : value);
+        }
+        if (varied.append(rest) != text)
+            return body_template(varied);
+    }
+    return example;
+}
 
 std::string singular_noun(std::string const& word)
 {
@@ -198,7 +242,7 @@ std::string item_noun(std::string_view path_or_topic)
     static importer::Pattern const letters("[A-Za-z]+");
     static importer::Pattern const noun("(?:create|publish|submit|update)([a-z]{4,})|([a-z]{2,})");
     static importer::Pattern const filler(
-        "api|create|add|new|send|publish|submit|update|events?|topic|.*ed");
+        "api|create|add|new|send|publish|submit|update|events?|topics?|queues?|streams?|.*ed");
     std::string found = "item";
     for (std::string const& part :
          importer::split_at_any(path_or_topic.substr(0, path_or_topic.find('?')), "/._-"))

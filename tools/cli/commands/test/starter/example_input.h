@@ -28,6 +28,11 @@ std::vector<ExampleVariant> marked_bodies(std::string const& body, std::string c
 std::vector<ExampleVariant> marked_paths(std::string const& path, std::string const& noun);
 DraftJson body_template(std::string const& body);  // The body as a template, without added marks.
 
+// The names and values of a template's members of JSON, parameters and path segments without marks.
+std::vector<std::pair<std::string, std::string>> constant_fields(DraftJson const& example);
+// The template with a mark in place of these values.
+DraftJson with_varied_values(DraftJson const& example, FieldValues const& values);
+
 // Builds an HTTP workload from its requests, in their order.
 class ExampleCaller {
 public:

@@ -37,22 +37,24 @@ void FailingOperations::on_open(kafka::ConnectionId client_end, std::string cons
     streams_.emplace(client_end, Stream{program, server, type, {server, type}});
 }
 
-void FailingOperations::on_data(kafka::ConnectionId end, std::string_view bytes)
+kafka::serving::ProgramOperations FailingOperations::on_data(kafka::ConnectionId end,
+                                                             std::string_view bytes)
 {
     bool const is_response = kafka::is_server_end(end);
     auto const found = streams_.find(is_response ? kafka::other_stream_end(end) : end);
     if (found == streams_.end())
-        return;
+        return {};
     Stream& stream = found->second;
     if (is_response) {
         stream.reader.on_response(bytes);
         stream.response += bytes;
-        return;
+        return {};
     }
     count_exchange(stream);
-    for (kafka::serving::ProgramOperation& operation : stream.reader.on_request(bytes))
-        if (!operation.is_connection())
-            stream.operations.push_back(std::move(operation));
+    kafka::serving::ProgramOperations operations = stream.reader.on_request(bytes);
+    std::erase_if(operations, [](auto const& operation) { return operation.is_connection(); });
+    stream.operations.insert(stream.operations.end(), operations.begin(), operations.end());
+    return operations;
 }
 
 void FailingOperations::count_exchange(Stream& stream)

@@ -28,7 +28,8 @@ class FailingOperations {
 public:
     void on_open(kafka::ConnectionId client_end, std::string const& program,
                  std::string const& server, kafka::ServiceSpec::Type type);
-    void on_data(kafka::ConnectionId end, std::string_view bytes);
+    // Returns the operations of a request.
+    kafka::serving::ProgramOperations on_data(kafka::ConnectionId end, std::string_view bytes);
     // The operations that never succeeded, or failed once for each input.
     std::vector<FailingOperation> finish();
 

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "model/serving/formats/program_text.h"
 #include "tools/cli/commands/test/starter/id_matching.h"
 #include "tools/cli/commands/test/starter/printed_lines.h"
 #include "tools/cli/commands/test/starter/row_conditions.h"
@@ -23,6 +24,14 @@ bool is_bookkeeping_store(ProbedStore const& store)
     static importer::Pattern const usual(
         R"((?i)(?:outbox|inbox|idempoten|dedup|cache|\blocks?\b|\bbull:)[^/]*$)");
     return !store.service.empty() && usual.occurs_in(store.name);
+}
+
+bool is_named_for_failures(std::string const& store)
+{
+    static importer::Pattern const usual(
+        R"((?i)dead[._-]?letter|(?:^|[^a-z])(?:dl[qt]|poison|quarantined?)(?:$|[^a-z]))"
+        R"(|(?:errors?|failed|failures?|reject(?:ed|s)|invalid)$)");
+    return usual.occurs_in(store);
 }
 
 // A flow's output in a topic. If the topic also has unrelated events, a filter on a field such as
@@ -76,6 +85,7 @@ public:
                 fmt::join(unreached_, ", ")));
         if (input_.endpoint.contains("http"))
             add_dual_write();
+        add_printed_rejections();
         for (ProposedFlow& flow : result_.flows)
             flow.json["description"] =
                 fmt::format("{}to {}", flow.source.empty() ? "" : flow.source + " ",
@@ -87,6 +97,17 @@ private:
     bool is_redis(ProbedStore const& store) const
     {
         return !store.service.empty() && draft_.json["services"][store.service]["type"] == "redis";
+    }
+
+    void add_printed_rejections()
+    {
+        auto const inputs = static_cast<std::int64_t>(input_.items.size());
+        for (auto const& [name, program] : probe_.programs)
+            if (inputs != 0 && 10 * program.input_errors >= 9 * inputs)
+                result_.rejections[name] =
+                    fmt::format("{} printed {} errors for {} inputs without a fault, such as `{}`",
+                                name, program.input_errors, inputs,
+                                kafka::serving::printable_line(program.input_error, 240));
     }
 
     FieldValues sent_ids(std::string const& location) const
@@ -161,6 +182,10 @@ private:
             result_.remarks.push_back(fmt::format(
                 "If a program deletes or skips entries of {} on purpose, remove its flow.",
                 store.name));
+        if (is_named_for_failures(store.name) &&
+            !is_named_for_failures(input_.endpoint.value("topic", "")))
+            result_.rejections[store.name] =
+                fmt::format("Every input reached {}, whose name suggests failures", store.name);
         for (auto const& [name, program] : probe_.programs)
             if (probe_.writers.is_filled_by(store, name)) {
                 if (!is_bookkeeping_store(store))

@@ -29,6 +29,8 @@ struct ProposedFlows {
     std::vector<std::string> partial_stores{};  // The topics and tables with only some of the IDs.
     // The consumers whose output was matched by a counter that may be their own.
     std::set<std::string> counting_consumers{};
+    // The signs that the example is rejected, by the program or store that shows them.
+    std::map<std::string, std::string> rejections{};
 };
 
 ProposedFlows propose_flows(FlowInput const& input, Probe const& probe, ScenarioDraft const& draft);

@@ -18,6 +18,7 @@ sources += files(
   'protobuf_topics.cpp',
   'row_conditions.cpp',
   'sequence_offsets.cpp',
+  'skipped_writes.cpp',
   'starter_scenario.cpp',
   'starter_search.cpp',
   'store_writers.cpp',

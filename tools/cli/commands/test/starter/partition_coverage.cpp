@@ -5,8 +5,6 @@
 #include <fmt/format.h>
 
 #include "tools/cli/commands/test/starter/example_input.h"
-#include "tools/cli/commands/test/starter/unique_values.h"
-#include "tools/cli/importer/input/pattern.h"
 
 namespace odradek::cli {
 
@@ -25,23 +23,6 @@ std::size_t flow_partition_count(ProbedStore const& store, std::vector<ProposedF
                : 0;
 }
 
-// Varies the members of JSON, parameters and path segments whose value is a key.
-std::string with_varied_values(std::string_view text, FieldValues const& keys, bool only_ids)
-{
-    static importer::Pattern const field(
-        R"re((?s)^(.*?(\w*)(?:" : "|" : |=|/)))re"
-        R"re(((?:[\w@.\x80-\xff-]|\x20\b|\{id[:\w.-]*\}|\{uuid\})+))re");
-    std::string result;
-    while (auto const found = field.consume(text)) {
-        std::string const value{(*found)[3]};
-        bool const is_key =
-            keys.contains(value) && (!only_ids || plain_field_name((*found)[2]).ends_with("id"));
-        result.append((*found)[1])
-            .append(is_key ? marked_in_place(value).value_or(marked_with_counter(value)) : value);
-    }
-    return result.append(text);
-}
-
 }  // namespace
 
 DraftJson with_varied_keys(DraftJson const& example, std::vector<ProposedFlow> const& flows,
@@ -57,11 +38,7 @@ DraftJson with_varied_keys(DraftJson const& example, std::vector<ProposedFlow> c
             for (auto& [location, values] : parts)
                 keys.merge(values);
     }
-    std::string const text = example.is_string() ? example.get<std::string>() : example.dump();
-    for (bool const only_ids : {true, false})  // A quantity may equal a customer's ID.
-        if (std::string const varied = with_varied_values(text, keys, only_ids); varied != text)
-            return body_template(varied);
-    return example;
+    return with_varied_values(example, keys);
 }
 
 // A probe is too short to reach every partition of a large topic, so it needs only one partition

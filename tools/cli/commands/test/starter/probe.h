@@ -7,6 +7,7 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "model/scenario/reader.h"
@@ -52,6 +53,15 @@ struct ProbedStore {
     std::set<std::int32_t> partitions;  // Those with records.
 };
 
+// The requests or records of one write, send or call, from the first input on.
+struct ProbedWrite {
+    std::size_t count{0};
+    sim::Duration last{};  // After the first input.
+    std::string bytes;     // Of the first ones.
+};
+// The program, the operation's name in the table of error paths, and its form.
+using ProbedWriteKey = std::tuple<std::string, std::string, std::string>;
+
 struct ProbedProgram {
     std::vector<std::string> last_lines;  // From the start that failed, or else the last start.
     std::string failure;                  // Its exit status as text; empty if it stayed up.
@@ -63,6 +73,9 @@ struct ProbedProgram {
     std::string replica_of;  // An earlier program with the same command and groups, if any.
     bool produces{false};
     std::set<std::string> written_topics;
+    // Its error lines while inputs arrived, less those of an equally long time without inputs.
+    std::int64_t input_errors{0};
+    std::string input_error;  // The first one.
 };
 
 struct Probe {
@@ -80,6 +93,7 @@ struct Probe {
     bool has_restarts{false};  // Of consumers between two inputs, which resets their own counters.
     StoreWriters writers;
     std::vector<FailingOperation> failing_operations;
+    std::map<ProbedWriteKey, ProbedWrite> writes;
     std::map<std::string, std::int32_t> requested_partitions;  // In CreateTopics, by topic.
     std::vector<sim::Instant> produce_times;
     std::set<std::string> paused_producers;

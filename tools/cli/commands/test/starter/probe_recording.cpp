@@ -77,6 +77,24 @@ void add_refused_login(std::string const& service, std::string_view bytes, Probe
         probe.unknown_databases.emplace(service, (*name)[1]);
 }
 
+bool is_error_line(std::string const& line)
+{
+    static importer::Pattern const error(
+        R"re(\b(?:ERROR|ERRO?|FATAL|SEVERE)\b|^(?i:error)\b|^[\w.]*(?:Error|Exception):)re"
+        R"re(|(?i:(?:level|levelname|severity)"? [=:] "?(?:error|fatal|50)\b))re");
+    return error.occurs_in(line);
+}
+
+std::size_t record_count(auto const& topic)
+{
+    std::size_t count = 0;
+    for (auto const& partition : topic.partition_data)
+        if (partition.records)
+            if (auto const batch = kafka::BatchReader(partition.records->data).next())
+                count += static_cast<std::size_t>(std::max<std::int64_t>(batch->count, 0));
+    return count;
+}
+
 class ProbeRecordingReader {
 public:
     ProbeRecordingReader(Probe& probe, StartMonitor const& starts)
@@ -97,6 +115,8 @@ public:
                 probe_.writers.on_example_record();
             if (workload.http() != nullptr)
                 receiver_ = workload.http()->target;
+            if (workload.http() != nullptr && scenario_.application.start_calls.empty())
+                logins_ = workload.http()->setup.size();
         }
     }
 
@@ -149,7 +169,35 @@ private:
                    program(input).failure.empty()) {
             program(input).lines.push_back(kafka::serving::without_ansi_sequences(input.bytes));
             program(input).last_lines.push_back(program(input).lines.back());
+            if (input.time >= input_start_ && workloads_.at(input.client).service() == nullptr)
+                count_error(input, program(input).lines.back());
         }
+    }
+
+    void count_error(kafka::ExternalInput const& input, std::string const& line)
+    {
+        using namespace sim::literals;
+        constexpr sim::Duration input_time = 18_s;
+        constexpr sim::Duration quiet_start = 40_s;
+        sim::Duration const time = input.time - input_start_;
+        if (!is_error_line(line))
+            return;
+        ProbedProgram& first = probe_.programs[first_replica(workloads_.at(input.client).name)];
+        if (time < input_time && ++first.input_errors == 1)
+            first.input_error = line;
+        else if (time >= quiet_start && time < quiet_start + input_time)
+            --first.input_errors;
+    }
+
+    void add_write(ProbedWriteKey const& key, std::size_t count, kafka::ExternalInput const& input)
+    {
+        constexpr std::size_t max_bytes = 65536;
+        if (input.time < input_start_ || input.time >= stop_time_)
+            return;
+        ProbedWrite& write = probe_.writes[key];
+        write.count += count;
+        write.last = input.time - input_start_;
+        write.bytes.append(input.bytes, 0, max_bytes - write.bytes.size());
     }
 
     // The first program with the same command and groups. They share their work, so it stands for
@@ -193,7 +241,10 @@ private:
         std::set<std::string> topics;
         for (auto const& topic : produce->topic_data) {
             auto const id = kafka::topic_of_uuid(topic.topic_id);
-            topics.insert(id ? names_.topic(*id) : topic.name);
+            std::string const name = id ? names_.topic(*id) : topic.name;
+            topics.insert(name);
+            add_write({first_replica(client), serving::produce_operation_name(name), ""},
+                      record_count(topic), input);
         }
         probe_.programs[client].written_topics.insert(topics.begin(), topics.end());
         if (input.time >= input_start_)
@@ -204,9 +255,15 @@ private:
     void add_stream_data(kafka::ExternalInput const& input)
     {
         if (input.connection >= kafka::first_simulated_stream) {
+            bool const is_new = responses_[input.connection].empty();
             responses_[input.connection] += input.bytes;
-            if (probe_.run.caller_requests.contains(input.connection) && input.time >= input_start_)
-                probe_.writers.on_response(first_replica(receiver_), input.time);
+            if (!probe_.run.caller_requests.contains(input.connection) || input.time < input_start_)
+                return;
+            probe_.writers.on_response(first_replica(receiver_), input.time);
+            if (is_new && logins_ != 0) {  // The work of a login belongs to no input.
+                --logins_;
+                probe_.writes.clear();
+            }
             return;
         }
         std::string const& server = servers_[input.connection / 2];
@@ -214,7 +271,9 @@ private:
         if (client.empty())
             return;
         add_refused_login(server, input.bytes, probe_);
-        operations_.on_data(input.connection, input.bytes);
+        for (auto const& operation : operations_.on_data(input.connection, input.bytes))
+            if (has_effect(operation.kind))
+                add_write({first_replica(client), operation.name, operation.form}, 1, input);
         if (input.connection % 2 == 0)
             probe_.writers.find_cleanups(server, input.bytes);
         if (input.connection % 2 == 0 && input.time >= input_start_)
@@ -247,7 +306,8 @@ private:
     std::map<std::string, std::set<std::string>> groups_;  // The consumer groups of each program.
     kafka::Names names_;
     FailingOperations operations_;
-    std::string receiver_;  // The program that receives the HTTP calls.
+    std::string receiver_;   // The program that receives the HTTP calls.
+    std::size_t logins_{0};  // Those without a response so far.
     sim::Instant input_start_;
     sim::Instant stop_time_;
     std::set<std::pair<kafka::ExternalInput::Kind, std::uint32_t>> started_;
@@ -266,10 +326,7 @@ std::int64_t produced_record_count(std::string const& request, kafka::Scenario c
     std::int64_t count = 0;
     if (auto const* const produce = std::any_cast<kafka::serving::ProduceRequest>(&body))
         for (auto const& topic : produce->topic_data)
-            for (auto const& partition : topic.partition_data)
-                if (partition.records)
-                    if (auto const batch = kafka::BatchReader(partition.records->data).next())
-                        count += batch->count;
+            count += static_cast<std::int64_t>(record_count(topic));
     return count;
 }
 

@@ -229,6 +229,15 @@ void print_findings(StarterFindings const& found, ScenarioDraft const& draft)
                           fmt::format("No flow checks the processing in {}, because none requires "
                                       "its output. A pass says nothing about losses there.",
                                       fmt::join(unchecked, ", ")));
+    for (auto const& [name, sign] : found.rejections)
+        print_starter_row("warning", sign + ". If the example is rejected, correct it, because "
+                                            "otherwise only the rejection is tested.");
+    for (auto const& [program, operation] : found.skipped_writes)
+        print_starter_row("warning",
+                          fmt::format("`{}` of {} is unchecked, because most inputs did not cause "
+                                      "it. If a constant field makes the program skip it, write "
+                                      "{{id}} or {{uuid}} there.",
+                                      operation, program));
     for (FailingOperation const& operation : probe.failing_operations)
         print_starter_row("error",
                           fmt::format("`{}` of {} failed {} of {} times without a fault: {}",

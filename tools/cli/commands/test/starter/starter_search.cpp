@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "model/serving/error_paths/cell.h"
 #include "model/serving/formats/program_text.h"
 #include "tools/cli/commands/test/starter/discovery.h"
 #include "tools/cli/commands/test/starter/example_credentials.h"
@@ -18,6 +19,7 @@
 #include "tools/cli/commands/test/starter/partition_coverage.h"
 #include "tools/cli/commands/test/starter/protobuf_topics.h"
 #include "tools/cli/commands/test/starter/sequence_offsets.h"
+#include "tools/cli/commands/test/starter/skipped_writes.h"
 #include "tools/cli/commands/test/starter/unique_values.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/importer/yaml/field_reader.h"
@@ -137,6 +139,10 @@ private:
         for (FailingOperation const& operation : found_.probe.failing_operations)
             if (!operation.is_read)  // No fault can make it worse.
                 names.push_back(operation.program);
+        for (auto const& [name, sign] : found_.rejections)
+            names.push_back(name);
+        for (auto const& [program, operation] : found_.skipped_writes)
+            names.push_back(kafka::ErrorPathCell{program, operation}.row_name());
         for (std::string const& name : names)
             importer::add_once(draft_.json["tags"], std::string{unchecked_tag} + name);
     }
@@ -393,27 +399,85 @@ private:
                });
     }
 
+    using Sender = std::function<FlowInput(DraftJson const&)>;
+
+    // The result of probing one variant of the example.
+    struct Trial {
+        DraftJson example;
+        DraftJson workload;
+        StarterFindings found;
+        std::vector<std::string> remarks;
+        WriteSurvey writes;
+
+        auto rank() const
+        {
+            return std::pair{!found.flows.empty() && found.rejections.empty(), found.flows.size()};
+        }
+    };
+
+    Trial last_trial(DraftJson const& example, FlowInput const& input,
+                     ProposedFlows const& proposed) const
+    {
+        return {example,
+                draft_.json["workloads"][sender_],
+                {found_.probe, proposed.flows, found_.obstacle, proposed.partial_stores,
+                 proposed.rejections},
+                proposed.remarks,
+                survey_writes(found_.probe, input, example)};
+    }
+
+    // Nothing if the changed example is checked less well than that of `before`.
+    std::optional<Trial> try_change(DraftJson const& example, Trial const& before,
+                                    Sender const& send)
+    {
+        if (example == before.example)
+            return std::nullopt;
+        FlowInput const input = send(example);
+        ProposedFlows const proposed = propose(input);
+        if (!checks_as_much(proposed.flows, before.found) ||
+            proposed.rejections.size() > before.found.rejections.size())
+            return std::nullopt;
+        return last_trial(example, input, proposed);
+    }
+
+    // Varies constant fields until every input causes the writes of the first one.
+    void restore_skipped_writes(Trial& best, Sender const& send)
+    {
+        constexpr std::size_t max_fields = 4;
+        FieldValues tried;
+        for (auto const& [name, value] : deciding_fields(best.writes, best.example)) {
+            if (best.writes.skipped.empty() || tried.size() == max_fields)
+                break;
+            if (!tried.insert(value).second)
+                continue;
+            auto trial = try_change(with_varied_values(best.example, {value}), best, send);
+            if (!trial || !trial->writes.improves_on(best.writes))
+                continue;
+            draft_.remark(fmt::format("Each input gets a new {}. With a constant one, only the "
+                                      "first input caused all writes.",
+                                      name.empty() ? "path" : name));
+            // A write that has vanished is as untested as before.
+            for (auto const& write : best.writes.skipped)
+                if (!trial->writes.regular.contains(write.first))
+                    trial->writes.skipped.insert(write);
+            best = *std::move(trial);
+        }
+        for (auto const& [key, bytes] : best.writes.skipped)
+            best.found.skipped_writes.emplace(std::get<0>(key), std::get<1>(key));
+    }
+
     // Probes the variants of the example, and keeps the one with the most flows, or else the
     // unchanged example. If the flows leave a consumer unchecked, it tries one more variant,
     // because the ID, such as that of a response, may reach no consumer's output.
     void try_variants(std::vector<ExampleVariant> const& variants, DraftJson const& unchanged,
-                      std::function<FlowInput(DraftJson const&)> const& send)
+                      Sender const& send)
     {
         constexpr std::int64_t slow_consumer_wait = 120;
-        StarterFindings best;
-        DraftJson workload;
-        std::vector<std::string> remarks;
-        DraftJson chosen;
-        auto const keep = [&](DraftJson const& marked, ProposedFlows const& proposed) {
-            best = {found_.probe, proposed.flows, found_.obstacle, proposed.partial_stores};
-            workload = draft_.json["workloads"][sender_];
-            remarks = proposed.remarks;
-            chosen = marked;
-        };
+        Trial best;
         ExampleIds ids;
         for (ExampleVariant const& variant : variants) {
             DraftJson const& marked = variant.text;
-            bool const is_extra = !best.flows.empty() && variant.ids.empty();
+            bool const is_extra = !best.found.flows.empty() && variant.ids.empty();
             if (is_extra && marked == unchanged)
                 continue;
             FlowInput input = send(marked);
@@ -431,24 +495,26 @@ private:
             }
             if (!variant.ids.empty())
                 ids.on_probe(variant.ids, input, found_.probe);
-            if (proposed.flows.size() > best.flows.size() || marked == unchanged)
-                keep(marked, proposed);
+            if (Trial trial = last_trial(marked, input, proposed);
+                trial.rank() > best.rank() || marked == unchanged)
+                best = std::move(trial);
             if (is_extra ||
-                (!best.flows.empty() && unchecked_consumers(best.flows, best.probe).empty()) ||
+                (best.rank().first &&
+                 unchecked_consumers(best.found.flows, best.found.probe).empty()) ||
                 (marked == unchanged && input.items.empty()))
                 break;
         }
         bool const follows_other_field = std::ranges::any_of(variants, [&](auto const& variant) {
-            return variant.text == chosen && variant.ids.empty() && chosen != unchanged;
+            return variant.text == best.example && variant.ids.empty() && best.example != unchanged;
         });
-        if (DraftJson const varied = with_varied_keys(chosen, best.flows, best.probe, draft_);
-            varied != chosen)
-            if (ProposedFlows const proposed = propose(send(varied));
-                checks_as_much(proposed.flows, best))
-                keep(varied, proposed);
-        found_ = std::move(best);
-        draft_.json["workloads"][sender_] = workload;
-        for (std::string const& remark : remarks)
+        if (auto trial = try_change(
+                with_varied_keys(best.example, best.found.flows, best.found.probe, draft_), best,
+                send))
+            best = *std::move(trial);
+        restore_skipped_writes(best, send);
+        found_ = std::move(best.found);
+        draft_.json["workloads"][sender_] = best.workload;
+        for (std::string const& remark : best.remarks)
             draft_.remark(remark);
         ids.review(found_.flows, follows_other_field, draft_);
         if (found_.obstacle.empty())

@@ -20,6 +20,9 @@ struct StarterFindings {
     std::vector<ProposedFlow> flows;
     std::string obstacle;  // The reason if there is no flow.
     std::vector<std::string> partial_stores{};
+    std::map<std::string, std::string> rejections{};  // As in ProposedFlows.
+    // Pairs of a program and an operation that only the first inputs cause.
+    std::set<std::pair<std::string, std::string>> skipped_writes{};
     // Descriptions of the variables that have replaced typed credentials, by name.
     std::map<std::string, std::string> credentials{};
 };
