@@ -144,6 +144,7 @@ std::string group_reason_text(std::string_view reason)
         {"somebody leaves", "a pending member leaves"},
         {"not back in time for the rebalance", "did not rejoin within the rebalance timeout"},
         {"nobody is left", "no members remain"},
+        {",  leads", ", a member without a client ID leads"},
         {"everybody has come", "all members have joined"},
         {" leads, assignor", " is the leader, assignor"},
         {"it is read in the log", "it was loaded from the log"},
@@ -159,7 +160,8 @@ std::string group_reason_text(std::string_view reason)
         {"it is to be assigned anew", "it needs a new assignment"},
         {"a static member is away", "a static member has left temporarily"},
     });
-    std::string text(reason);
+    std::string text = reason.starts_with(' ') ? "a member without a client ID" : "";
+    text += reason;
     for (auto const& [raw, shown] : phrases)
         if (std::size_t const at = text.find(raw); at != std::string::npos)
             text.replace(at, raw.size(), shown);

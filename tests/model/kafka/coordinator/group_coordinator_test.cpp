@@ -412,6 +412,7 @@ TEST_CASE("the reason of a group event is reworded for display, and keeps its na
           "all members have joined, a is the leader, assignor range");
 
     // A longer phrase takes precedence over a shorter phrase that it contains.
+    CHECK(group_reason_text(" joins") == "a member without a client ID joins");
     CHECK(group_reason_text("a is back") == "a rejoins");
     CHECK(group_reason_text("a is back and wants another assignor") ==
           "a rejoins with a different assignor");

@@ -16,6 +16,7 @@
 #include "model/base/observations/groups.h"
 #include "model/base/observations/wire.h"
 #include "model/base/text/utf8.h"
+#include "model/base/words/group.h"
 #include "model/cluster/faults/request_faults.h"
 #include "model/cluster/situation.h"
 #include "tools/cli/report/explanation/decoded_records.h"
@@ -81,7 +82,9 @@ public:
         } else if (auto const* const group = get_if<kafka::GroupStateChanged>(&observed.is)) {
             add("group", *observed.process,
                 fmt::format("group {} becomes {}{}", group->group, name_of(group->to),
-                            group->reason.empty() ? "" : ": " + group->reason));
+                            group->reason.empty()
+                                ? ""
+                                : ": " + kafka::words::group_reason_text(group->reason)));
         }
     }
 
