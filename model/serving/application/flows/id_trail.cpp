@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/config/values.h"
 #include "model/base/text/encodings.h"
 #include "model/serving/application/flows/id_location.h"
@@ -51,6 +52,30 @@ bool is_stack_frame(std::string_view line)
     return line.find_first_of(" \t") == 0 ||
            (line.ends_with(')') && function.find_first_of(" :") == std::string_view::npos &&
             line.find("0x") != std::string_view::npos);
+}
+
+// The first level in the line decides, because its message may mention another. A name such as
+// `mark_failed` in such a line is no error.
+bool is_routine_log_line(std::string const& line)
+{
+    for (char const* const field : {"level", "levelname", "severity", "lvl", "log.level"})
+        if (std::string const level =
+                lower(IdLocation(fmt::format("json:/{}", field)).read({.value = line}));
+            !level.empty())
+            return lists_name("trace debug info information 10 20 30", level);
+    std::string words = line;
+    std::ranges::replace_if(
+        words, [](char c) { return (c < 'a' || c > 'z') && (c < 'A' || c > 'Z') && c != '='; },
+        ' ');
+    for (std::string_view const word : split(words, ' '))
+        if (lists_name("TRACE TRC DEBUG DBG INFO INF level=trace level=debug level=info "
+                       "level=DEBUG level=INFO",
+                       word))
+            return true;
+        else if (word.starts_with("level=") ||
+                 lists_name("warn warning wrn error err severe critical fatal", lower(word)))
+            return false;
+    return false;
 }
 
 // A structured log line has its message among long fields such as a time and a caller.
@@ -166,9 +191,10 @@ std::string IdTrail::last_error(std::uint32_t client, sim::Instant from, sim::In
         if (is_exception_line(entry->text))
             return printable_line(entry->text, shown_bytes);
         if (std::string const line = lower(entry->text);
-            last == nullptr && std::ranges::any_of(signs, [&](char const* sign) {
-                return line.find(sign) != std::string::npos;
-            }))
+            last == nullptr &&
+            std::ranges::any_of(
+                signs, [&](char const* sign) { return line.find(sign) != std::string::npos; }) &&
+            !is_routine_log_line(entry->text))
             last = &*entry;
     }
     return last != nullptr ? printable_line(message_of_log_line(last->text), shown_bytes) : "";

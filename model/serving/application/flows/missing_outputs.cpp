@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "model/base/catalog/law_table.h"
+#include "model/serving/error_paths/operation.h"
 #include "model/serving/formats/program_text.h"
 
 namespace odradek::kafka::serving {
@@ -200,11 +201,23 @@ std::string missing_output_hint(FlowCheckContext const& context,
     constexpr std::uint64_t filter_hint_one_in_n = 5;
     if (!inputs.front()->was_fetched)
         return "hint: no program fetched it, so check auto.offset.reset and any seek";
+    std::set<std::string> letter_topics;
+    for (auto const& [id, letter] : context.found_dead_letters)
+        letter_topics.insert(context.names.topic(letter.partition.topic));
+    for (std::string const& topic : letter_topics)
+        if (context.programs.trail.last_with(
+                IdSearch(inputs.front()->id), {}, [&](auto const& entry) {
+                    return entry.operation == produce_operation_name(topic);
+                }) != nullptr)
+            return fmt::format("hint: its send to {} left no dead letter; commit an input only "
+                               "after that send has succeeded",
+                               flow_id_text(topic));
     // Only the consumer can have moved the input to another topic. The topics of related flows need
     // no hint.
     std::string const topic = context.programs.topic_outside_flow(
         context.flow, context.programs.commits.commit_past(*inputs.front()).commit->client);
-    if (!topic.empty() && std::ranges::none_of(context.related, [&](ItemStream const* stage) {
+    if (!topic.empty() && !letter_topics.contains(topic) &&
+        std::ranges::none_of(context.related, [&](ItemStream const* stage) {
             return stage->endpoint().topic == topic;
         }))
         return fmt::format("hint: if inputs wait in {}, increase application.drain; if it is a "
