@@ -41,8 +41,9 @@ public:
     void send(TestedSystem const& system, std::uint64_t inputs);
     void begin(ProgramContext const& context);
     void begin(ProgramContext const& context, Plan plan);
-    std::uint64_t steps() const { return steps_; }  // The inputs from each sender so far.
-    State advance(TestedSystem const& system);      // Call once per second, after begin().
+    std::uint64_t steps() const { return steps_; }         // The inputs from each sender so far.
+    State advance(TestedSystem const& system);             // Call once per second, after begin().
+    sim::Instant last_sent() const { return last_sent_; }  // Or the last time a program was down.
     // The rounds since begin() had no fault. Later ones must do as well.
     void set_baseline(TestedSystem const& system);
     bool awaits_commit(ProgramContext const& context) const;

@@ -42,10 +42,15 @@ void change_server_links(Cluster& cluster, NodeId broker, void (Cluster::*change
         }
 }
 
+// Includes the violations that only the end of the run would report, so that they get their cell.
 bool has_deciding_violation(ProgramContext const& context)
 {
+    Findings progress;
+    if (context.rules() >= ProgramRules::with_operation_counts)
+        context.observer.progress().finish(context.names, progress);
     for (auto const& violations : {context.cluster.violations(), context.observer.violations(),
-                                   context.observer.flows().current_violations(context.names)})
+                                   context.observer.flows().current_violations(context.names),
+                                   progress.verdicts.violations()})
         for (check::Violation const& violation : violations)
             if (decides_verdict(context.cluster.scenario().expect, violation.name))
                 return true;
@@ -405,8 +410,10 @@ std::optional<ErrorPathCell::Reaction>
 ErrorPathTester::reaction(ProgramContext const& context) const
 {
     using enum ErrorPathCell::Reaction;
-    constexpr sim::Duration least_silence = 70_s;  // Backoffs of a minute are common.
     OperationFaults::Aimed const& aimed = faults_.last_aimed();
+    // Backoffs of a minute are common. But a repetition knows which attempt is the last.
+    sim::Duration const least_silence =
+        !suspected_.empty() && aimed.all.count >= cells_[current_].attempts ? 10_s : 70_s;
     sim::Duration const elapsed = context.now() - aimed.all.first;
     sim::Duration const silence = context.now() - aimed.all.last;
     if (cells_[current_].reaction == exited)

@@ -28,8 +28,9 @@ public:
     OperationFaults const& faults() const { return faults_; }
     void advance(TestedSystem const& system);
     void on_exit(ProgramContext const& context, ProgramInstance const& instance);
-    void stop(ProgramContext const& context);  // Heals the current fault.
-    bool awaits_recovery() const;              // From the fault of the current cell.
+    void stop(ProgramContext const& context);                // Heals the current fault.
+    bool awaits_recovery() const;                            // From the fault of the current cell.
+    bool has_outwaited_loss(ProgramContext const& context);  // Call in the drain phase.
     void on_drain_end(TestedSystem const& system);
     // Whether inputs after the last fault have succeeded, even if only in the drain phase.
     bool has_shown_recovery() const { return has_shown_recovery_; }
@@ -117,6 +118,7 @@ private:
     bool has_killed_{false};
     bool has_shown_recovery_{false};
     std::optional<sim::Instant> queried_;  // During the current fault.
+    std::optional<sim::Instant> final_query_;
     check::Moment fault_end_;
     WorkAudit audit_;
     Shortfalls suspected_;  // In the first attempt at the current cell.

@@ -46,6 +46,14 @@ std::string find_substitute_write(OperationFaults const& faults, std::size_t hea
     return {};
 }
 
+bool can_rows_excuse_inputs(Scenario const& scenario)
+{
+    return std::ranges::any_of(scenario.application.flows, [](Flow const& flow) {
+        return flow.dead_letter || flow.delivery == Flow::Delivery::at_most_once ||
+               flow.input.kind() != FlowEndpoint::Kind::record;
+    });
+}
+
 }  // namespace
 
 // -- Rates
@@ -188,7 +196,7 @@ void ErrorPathTester::await_late_work(TestedSystem const& system)
     sim::Duration const rest = limit - waited;
     if (!found.empty() && rest > 0_s) {
         next_check_ = context.wake_after(std::min(std::max(waited, 1_s), rest));
-        if (waited >= least_wait / 2)  // A dead letter can be a row.
+        if (waited >= least_wait / 2 && can_rows_excuse_inputs(context.cluster.scenario()))
             context.emit(ExternalOutput::Kind::run_queries, 0);
     } else if (control_rounds_ != 0) {
         end_control(system, found);
@@ -314,6 +322,26 @@ void ErrorPathTester::report_shortfalls(Shortfalls const& found)
     findings_.verdicts.exercised(law("output-missing"));
     findings_.verdicts.violated(law("output-missing"), std::move(violation));
     stage_ = Stage::finished;
+}
+
+// The table's own wait for an output counts as drain time, if the program has committed its inputs
+// and was not in a backoff.
+bool ErrorPathTester::has_outwaited_loss(ProgramContext const& context)
+{
+    constexpr sim::Duration least_drain = 70_s;  // A flow has stalled after 60 s.
+    if (!faults_.is_counting() || !awaits_recovery() ||
+        cells_[current_].reaction == ErrorPathCell::Reaction::retrying ||
+        context.now() < context.cluster.heal_time() + least_drain ||
+        context.now() < rounds_.last_sent() + context.cluster.scenario().application.drain)
+        return false;
+    if (!final_query_) {
+        final_query_ = context.now();
+        context.emit(ExternalOutput::Kind::run_queries, 0);
+    }
+    FlowChecker const& flows = context.observer.flows();
+    return !flows.has_stages() && !context.observer.progress().has_lag() &&
+           flows.has_outputs(*final_query_, {}) &&
+           !flows.has_outputs(*final_query_, rounds_.last_sent());
 }
 
 // A recovery that was too slow for the table has had the drain phase, but no control.

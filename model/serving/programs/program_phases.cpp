@@ -192,7 +192,8 @@ void ProgramPhases::drain(ProgramContext const& context)
     bool is_over = context.now() >= drain_end_ || (all_finished() && !awaits_calls);
     if (!is_over && context.now() >= next_drain_check_) {
         recovery_.advance(context, instances_, callers_);
-        is_over = !recovery_.is_active() && has_caught_up(context);
+        is_over = (!recovery_.is_active() && has_caught_up(context)) ||
+                  error_paths_.has_outwaited_loss(context);
         next_drain_check_ = context.wake_after(drain_check_interval);
     }
     if (!is_over) {

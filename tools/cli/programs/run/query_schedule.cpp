@@ -65,9 +65,14 @@ sim::Instant QuerySchedule::next_start() const
     if (query_ != 0 || served_requests_ != cluster_.query_requests())
         return cluster_.now();
     sim::Instant const drain_start = cluster_.cluster().heal_time();
-    return last_end_ < drain_start
-               ? drain_start
-               : last_end_ + (last_end_ - std::max(last_change_, drain_start) < 60_s ? 5_s : 20_s);
+    if (last_end_ < drain_start)
+        return drain_start;
+    // A table of error paths has waited for these rows before the drain phase.
+    if (kafka::Application const& application = cluster_.cluster().scenario().application;
+        application.error_paths.is_enabled)
+        return last_end_ +
+               std::max(5_s, std::min((last_end_ - last_change_) / 2, application.drain / 8));
+    return last_end_ + (last_end_ - std::max(last_change_, drain_start) < 60_s ? 5_s : 20_s);
 }
 
 std::optional<supervisor::Launch> QuerySchedule::take_due_query()

@@ -160,7 +160,8 @@ Database postgresql_database(std::string const& name, kafka::ServiceSpec const& 
     std::string const common = "-D {files} -p {port} -c shared_buffers=16MB -c wal_level=logical "
                                "-c fsync=off -c jit=off -c dynamic_shared_memory_type=mmap";
     return {
-        .server = server_words(server, common, spec,
+        // Autovacuum would start several processes in each virtual minute.
+        .server = server_words(server, common + " -c autovacuum=off", spec,
                                "-c listen_addresses=127.0.0.1 -c unix_socket_directories="),
         .private_server = server_words(server, common, spec, "-c listen_addresses= -k {socket}"),
         .stop_signal = SIGINT,
