@@ -1,6 +1,7 @@
 """`odradek test --error-paths`: its faults, its table, and the dead letters that they cause."""
 
 import json
+import shlex
 import sys
 from xml.etree import ElementTree
 
@@ -56,6 +57,15 @@ class Case(ProgramTest):
         self.assertEqual(found, code, (results, self.document["results"], self.errors))
         return results
 
+    def text(self, code, handler, *options):
+        """Returns the printed result as one line, and sets self.repeats to its commands."""
+        done = self.odradek("test", self.write_scenario(self.scenario), "--error-paths",
+                            "--allow-programs", *options, "--", *fixture("error_handler", handler))
+        self.assertEqual(done.returncode, code, done)
+        self.repeats = [shlex.split(line)[2:] for line in done.stdout.splitlines()
+                        if line.startswith("  repeat:")]
+        return " ".join(done.stdout.split())
+
 
 class Table(Case):
     def test_a_correct_program_survives_every_cell(self):
@@ -81,6 +91,16 @@ class Table(Case):
     def test_a_fault_outlasts_long_backoffs(self):
         self.application["errorPaths"] = {}
         self.table(1, "send('bills') or time.sleep(150) or send('bills')", only=[SEND_FAILS])
+
+    def test_a_committed_input_has_the_drain_time_for_its_output(self):
+        self.application["drain"] = "360s"
+        # The fault ends after 30 s, and the program repairs its loss from a queue of its own.
+        handler = ("import threading\ndef late(order): time.sleep({}); "
+                   "SmallClient().produce('bills', 0, [(None, order)])\n"
+                   "send('bills') or threading.Thread(None, late, None, [order], daemon=1).start()")
+        self.table(0, handler.format(380), only=[SEND_FAILS])
+        self.table(1, handler.format(1e6), only=[SEND_FAILS])
+        self.assertLess(self.document["results"][0]["virtualSeconds"], 550)
 
     def test_an_outage_of_kafka_lasts_as_long_as_other_faults(self):
         self.application["errorPaths"] = {"limit": "200s"}
@@ -225,6 +245,50 @@ class Causes(Case):
                          (["app:produce-parked", "app:produce-events"], "lost: closed"))
 
 
+class Blame(Case):
+    BOTH = ["--only", SEND_FAILS, "--only", PARKED_FAILS]
+    # The send to bills comes second, so its cell follows a fault that the program has survived.
+    HANDLER = ("if not send('parked'): hurt = True; insist(lambda: send('parked'))\n"
+               "if not send('bills'): {}")
+
+    def test_a_failure_that_needs_earlier_faults_is_repeated_with_them(self):
+        for harm in "0", "time.sleep(1e6)", "sys.exit(0)":
+            with self.subTest(harm):
+                handler = self.HANDLER.format(f"{harm} if 'hurt' in globals() else {CORRECT}")
+                (self.directory / "handler.py").write_text(handler)
+                text = self.text(1, "exec(open('handler.py').read())", *self.BOTH)
+                self.assertIn("1 other fault in this run; the cell passes alone", text)
+                self.assertIn("produce bills FAIL+", text)
+                self.assertEqual(self.odradek(*self.repeats[0]).returncode, 1)
+
+    def test_a_failure_of_one_cell_is_reported_once_from_its_own_run(self):
+        (self.directory / "handler.py").write_text(self.HANDLER.format("pass"))
+        self.assertNotIn("other fault", self.text(1, "exec(open('handler.py').read())", *self.BOTH))
+        self.assertEqual([repeat.count("--only") for repeat in self.repeats], [1])
+
+    def test_a_skipped_record_fails_the_cell_in_which_it_was_committed(self):
+        self.application["flows"] = []  # A further record hides the loss from the count too.
+        handler = (f"if not send('bills'): {CORRECT}; send('bills', order + b'!');"
+                   "kafka.commit('billing', topic, 0, poll_end + 1); sys.exit(1)")
+        self.assertEqual(self.table(1, handler, only=[SEND_FAILS]), {SEND_FAILS: "failed"})
+        self.assertEqual(self.document["results"][0]["violations"][0]["name"],
+                         "commit-past-unfetched")
+
+    def test_a_routine_line_is_not_the_error(self):
+        lines = ["ERROR no route, see INFO", "12:00 [INFO] mark_failed completed",
+                 json.dumps({"levelname": "INFO", "message": "error count is 1"}),
+                 json.dumps({"level": 30, "msg": "failover"}), "level=debug msg=failing"]
+        self.table(1, f"send('bills') or [print(line) for line in {lines}]", only=[SEND_FAILS])
+        self.assertEqual(self.cells[SEND_FAILS]["errorLine"], lines[0])
+
+    def test_a_dropped_dead_letter_gets_no_advice_to_wait(self):
+        self.scenario["topics"]["events"] = self.scenario["topics"]["bills"]
+        text = self.text(1, f"{CORRECT} if send('events') else send('parked')",
+                         "--only", "app:produce-events:fails", "--only", PARKED_FAILS)
+        self.assertIn("its send to parked left no dead letter", text)
+        self.assertNotIn("if inputs wait", text)
+
+
 class Doubt(Case):
     def test_an_unreached_cell_is_inconclusive_until_it_is_accepted(self):
         handler = CORRECT + "; offsets['orders'] > 24 or send('parked')"
@@ -242,7 +306,20 @@ class Doubt(Case):
         self.assertEqual(self.table(2, handler, only=only),
                          {SEND_FAILS: "survived", PARKED_FAILS: "unchecked"})
         self.table(0, handler, only=only, options=["--accept", "app:produce-parked"])
-        self.table(0, handler, only=only, options=["--accept", "unchecked:app"])
+        for pattern in "unchecked:app", "unchecked:app:produce-parked":
+            self.assertEqual(self.table(0, handler, only=only, options=["--accept", pattern]),
+                             {SEND_FAILS: "survived", PARKED_FAILS: "accepted"})
+
+    def test_the_advice_for_an_unchecked_row_skips_no_failure(self):
+        self.scenario["tags"] = ["unchecked:parked"]
+        handler = CORRECT + "; offsets['orders'] % 2 or send('parked')"
+        advice = ["--accept", "unchecked:app:produce-parked", "--accept", "unchecked:parked"]
+        text = self.text(2, handler, "--only", PARKED_FAILS)
+        self.assertIn(" ".join(advice[:2]), text)
+        for misleading in "--max-inconclusive", "all its work":
+            self.assertNotIn(misleading, text)
+        self.assertIn("produce parked ok?", self.text(0, handler, "--only", PARKED_FAILS, *advice))
+        self.text(1, handler + " or time.sleep(1e6)", "--only", PARKED_FAILS, *advice)
 
     def test_a_row_without_a_rate_is_checked_if_a_flow_depends_on_it(self):
         self.table(0, f"for _ in range(1 + offsets['orders'] % 2): {CORRECT}", only=[SEND_FAILS])
@@ -259,7 +336,9 @@ class Doubt(Case):
         self.assertEqual(self.table(2, CORRECT, only=[SEND_FAILS, commit]),
                          {SEND_FAILS: "survived", commit: "unchecked"})
         self.assertEqual([gap["name"] for gap in self.paths["gaps"]], ["unchecked:app"])
-        self.table(0, CORRECT, only=[SEND_FAILS], options=["--accept", "unchecked:app"])
+        self.assertEqual(
+            self.table(0, CORRECT, only=[SEND_FAILS, commit], options=["--accept=unchecked:app"]),
+            {SEND_FAILS: "survived", commit: "accepted"})
 
     def test_a_late_recovery_passes_only_if_new_inputs_succeeded(self):
         self.application["drain"] = "200s"

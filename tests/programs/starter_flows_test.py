@@ -119,7 +119,8 @@ class SkippedWrites(FlowCase):
 
     EXAMPLE = {"requestId": "a", "orgId": 11789772, "region": "north", "format": "short",
                "cluster": "5d5892d3-1f74-4ccf-91af-548dfc9767aa"}
-    WORKER = ("import json; order = json.loads(value); seen = vars(kafka).setdefault('seen', set())\n"
+    WORKER = ("import json; order = json.loads(value)\n"
+              "seen = vars(kafka).setdefault('seen', set())\n"
               "send = lambda topic, text: kafka.produce(topic, 0, [(None, str(text).encode())])\n"
               "send('status', order['requestId']); gate = order['{0}']\n"
               "if gate not in seen and {2}: send('reports', {1})\n"

@@ -80,7 +80,8 @@ class StoppedTable(Case):
         only = [SEND_FAILS, "app:produce-bills:killed-before", "app:commit-billing:killed-after",
                 "app:produce-parked:killed-after"]
         self.table(1, handler, only=only, options=["--keep-going"])
-        self.assertEqual([self.cells[name]["seed"] for name in only], ["1", "1", "2", "3"])
+        # The second cell fails after the first, and is then tried alone.
+        self.assertEqual([self.cells[name]["seed"] for name in only], ["1", "2", "3", "4"])
         self.assertEqual(self.cells[only[-1]]["result"], "survived")
 
 

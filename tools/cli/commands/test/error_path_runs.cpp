@@ -11,6 +11,7 @@
 #include "model/scenario/properties/condition_parts.h"
 #include "model/scenario/verbs.h"
 #include "model/serving/error_paths/start_rows.h"
+#include "sim/trace/one_line.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
@@ -74,7 +75,8 @@ std::vector<std::string> tested_cells(ErrorPathTable const& table)
     for (JudgedCell const& cell : table.cells)
         if (cell.result > CellResult::not_run &&
             (has_other_cells ||
-             (cell.result != CellResult::survived && cell.result != CellResult::unchecked) ||
+             (cell.result != CellResult::survived && cell.result != CellResult::unchecked &&
+              cell.result != CellResult::accepted_unchecked) ||
              std::ranges::none_of(table.cells, [&](JudgedCell const& other) {
                  return other.result == CellResult::not_run && other.parent == cell.name();
              })))
@@ -103,6 +105,29 @@ kafka::Scenario next_scenario(kafka::Scenario scenario, std::vector<RunRecord co
     if (!first_commits.empty() && !has_runnable_cell(table, spec.tested))
         spec.only = {first_commits.front()};
     return scenario;
+}
+
+kafka::Scenario with_only_cell(kafka::Scenario scenario, kafka::ErrorPathCell const& cell)
+{
+    kafka::ErrorPathSpec& spec = scenario.application.error_paths;
+    spec.tested.clear();
+    spec.only = {cell.name()};
+    if (!cell.parent.empty())
+        spec.only.push_back(cell.parent);
+    return scenario;
+}
+
+// The run's failed cell if it must be tried alone, before a finding blames it; otherwise null.
+kafka::ErrorPathCell const* suspected_cell(ErrorPathTable const& table, RunRecord const& run)
+{
+    if (run.outcome != Outcome::violated || !may_need_earlier_faults(run))
+        return nullptr;
+    kafka::ErrorPathCell const* const cell = unrecovered_cell(run);
+    bool const has_finding = std::ranges::any_of(table.cells, [&](JudgedCell const& other) {
+        return other.result == CellResult::failed && !may_need_earlier_faults(*other.run) &&
+               finding_group(other) == finding_group(*cell);
+    });
+    return has_finding ? nullptr : cell;
 }
 
 void print_table_progress(ErrorPathTable const& table, RunRecord const& run)
@@ -137,9 +162,13 @@ RunsDone run_error_paths(Sweep sweep, SweepArguments const& arguments, SweepOpti
     kafka::Scenario scenario = *variant.scenario;
     RunsDone done;
     std::vector<RunRecord const*> runs;
+    kafka::ErrorPathCell const* suspect = nullptr;
+    bool has_failure = false;
     for (std::size_t finished_cells = 0;; ++variant.first_seed) {
         auto const start = std::chrono::steady_clock::now();
-        variant.scenario = std::make_shared<kafka::Scenario const>(next_scenario(scenario, runs));
+        variant.scenario = std::make_shared<kafka::Scenario const>(
+            suspect != nullptr ? with_only_cell(scenario, *suspect)
+                               : next_scenario(scenario, runs));
         Campaign const campaign({sweep}, "");
         ProgramExecutor executor{campaign, arguments, options, {programs}};
         executor.report_cells();
@@ -170,14 +199,21 @@ RunsDone run_error_paths(Sweep sweep, SweepArguments const& arguments, SweepOpti
         auto const& tested = scenario.application.error_paths.tested = tested_cells(table);
         std::size_t const before =
             std::exchange(finished_cells, table.cells.size() - table.count(CellResult::not_run));
-        if (conductor.runner().must_stop() || before == finished_cells ||
-            !has_runnable_cell(table, tested) || (has_failed(*runs.back()) && !options.keep_going))
+        if (conductor.runner().must_stop() || (suspect == nullptr && before == finished_cells))
+            return done;
+        suspect = suspected_cell(table, *runs.back());
+        has_failure |= has_failed(*runs.back());
+        if (suspect == nullptr &&
+            (!has_runnable_cell(table, tested) || (has_failure && !options.keep_going)))
             return done;
         if (options.budget_ms)
             *options.budget_ms -= std::min<std::int64_t>(
                 *options.budget_ms,
                 (std::chrono::steady_clock::now() - start) / std::chrono::milliseconds{1});
-        if (!arguments.quiet)
+        if (!arguments.quiet && suspect != nullptr)
+            fmt::print(stderr, "odradek: {} failed after other faults; trying it alone\n",
+                       sim::one_line(suspect->name()));
+        else if (!arguments.quiet)
             print_table_progress(table, *runs.back());
     }
 }
@@ -193,8 +229,8 @@ void add_error_path_options(Options& options, ErrorPathArguments& arguments)
                   "With --error-paths, test only PROGRAM[:OPERATION[:FAULT]], where * matches any "
                   "part. May be repeated.");
     options.value("--accept", arguments.accepted, "CELL",
-                  "With --error-paths, pass without these cells, or despite unchecked:PROGRAM. May "
-                  "be repeated.");
+                  "With --error-paths, pass without these cells. With the prefix unchecked:, run "
+                  "them, and pass although they are unchecked. May be repeated.");
 }
 
 void check_error_path_options(ErrorPathArguments const& own, SweepArguments const& arguments)

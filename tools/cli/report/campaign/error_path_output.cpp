@@ -37,7 +37,7 @@ bool lacks_final_checks(JudgedCell const& cell)
 std::string cell_grid(ErrorPathTable const& table)
 {
     constexpr std::array<char const*, cell_result_names.size()> marks{
-        "", "-", "same", "?", "?", "?", "?", "ok", "risk", "FAIL"};
+        "", "-", "same", "?", "?", "?", "?", "ok", "risk", "ok?", "FAIL"};
     TextRows rows{{"", "", "", "response", "leader", "killed", "killed"},
                   {"", "fails", "hangs", "lost", "lost", "before", "after"}};
     JudgedCell const* previous = nullptr;
@@ -52,6 +52,7 @@ std::string cell_grid(ErrorPathTable const& table)
         auto const column = 1 + static_cast<std::size_t>(cell.fault);
         rows.back().resize(std::max(rows.back().size(), column + 1));
         rows.back()[column] = lacks_final_checks(cell) ? "(ok)"
+                              : cell.passes_alone      ? "FAIL+"
                               : survived_by_retrying(cell)
                                   ? "ok*"
                                   : marks.at(static_cast<std::size_t>(cell.result));
@@ -62,7 +63,8 @@ std::string cell_grid(ErrorPathTable const& table)
 
 std::string legend_entry(std::string_view mark, std::string const& meaning)
 {
-    return paragraph(fmt::format("  {:5}", mark), 7, sim::one_line(meaning));
+    std::string const lead = fmt::format("  {:4} ", mark);
+    return paragraph(lead, lead.size(), sim::one_line(meaning));
 }
 
 std::string accept_line(std::string const& pattern)
@@ -77,18 +79,31 @@ std::string unchecked_legend(ErrorPathTable const& table)
     for (JudgedCell const& cell : table.cells)
         if (cell.result == CellResult::unchecked && !cell.doubt.empty())
             doubts +=
-                legend_entry("?", fmt::format("Not checked: {}: {}.", cell.name(), cell.doubt));
+                legend_entry("?", fmt::format("Not checked: {}: {}.", cell.name(), cell.doubt)) +
+                accept_line(std::string{unchecked_tag} + cell.name());
         else if (cell.result == CellResult::unchecked && cell.check == JudgedCell::Check::none)
             rows.insert(cell.row_name());
     std::string text =
         rows.empty()
             ? ""
-            : legend_entry("?", "Not checked: nothing would notice if this work were dropped. No "
-                                "flow depends on it, and it does not succeed equally often for "
-                                "each input. Add a flow, or pass without it:");
+            : legend_entry("?", "Not checked: a loss of this work could go unnoticed. It does not "
+                                "succeed equally often for each input, and the table could not "
+                                "show that a flow always needs it. Add such a flow, or accept the "
+                                "doubt; these cells then still run, and can fail:");
     for (std::string const& row : rows)
-        text += accept_line(row);
+        text += accept_line(std::string{unchecked_tag} + row);
     return text + doubts;
+}
+
+std::string gap_text(ErrorPathTable const& table, ErrorPathTable::Gap const& gap)
+{
+    if (!gap.name.starts_with(unchecked_tag))
+        return fmt::format("{}: {}.", gap.name, gap.text);
+    bool const is_program = std::ranges::count(table.cells, gap.name.substr(unchecked_tag.size()),
+                                               &JudgedCell::program) != 0;
+    return fmt::format("Not checked: {}. Add a flow, or {}, pass --accept {}", gap.text,
+                       is_program ? "if the rows above are all its work" : "to accept that risk",
+                       shell_word(gap.name));
 }
 
 std::string harm_counts_text(ErrorPathTable const& table)
@@ -128,13 +143,17 @@ std::string cell_legend(ErrorPathTable const& table)
         add("FAIL", fmt::format("Work counts as lost if it is still missing {} after the fault. If "
                                 "a lease or timer retries it later, raise application.drain.",
                                 to_string(table.drain)));
+    if (std::ranges::any_of(table.cells, &JudgedCell::passes_alone))
+        add("FAIL+", "It failed after the faults of other cells, but passes alone.");
     if (table.count(CellResult::dependent) != 0)
-        add("same", "Not run: the program has already waited for ever for this server.");
+        add("same", "Not run: a hang of this server has already blocked the program.");
     if (std::ranges::any_of(table.cells, survived_by_retrying))
         add("*", fmt::format("It was still retrying or waiting at the limit of {} or {} attempts.",
                              to_string(table.limit), kafka::max_fault_attempts));
     if (table.count(CellResult::accepted) != 0)
         add("risk", "You have accepted it.");
+    if (table.count(CellResult::accepted_unchecked) != 0)
+        add("ok?", "No finding, but a loss could go unnoticed. You have accepted that.");
     if (table.count(CellResult::not_run) != 0)
         add("-", table.count(CellResult::failed) == 0
                      ? "Not run."
@@ -154,11 +173,7 @@ std::string cell_legend(ErrorPathTable const& table)
             text += accept_line(cell.name());
     text += unchecked_legend(table);
     for (ErrorPathTable::Gap const& gap : table.gaps)
-        add("?", gap.name.starts_with(unchecked_tag)
-                     ? fmt::format("Not checked: {}. Add a flow, or if the rows above are all "
-                                   "its work, pass --accept {}",
-                                   gap.text, shell_word(gap.name))
-                     : fmt::format("{}: {}.", gap.name, gap.text));
+        add("?", gap_text(table, gap));
     return text;
 }
 
@@ -187,6 +202,7 @@ std::string error_path_totals(ErrorPathTable const& table)
                                         {CellResult::not_reached, "not reached"},
                                         {CellResult::not_run, "not run"},
                                         {CellResult::accepted, "accepted"},
+                                        {CellResult::accepted_unchecked, "accepted as unchecked"},
                                         {CellResult::omitted, "omitted"}})
         if (table.count(result) != 0)
             text += fmt::format(", {} {}{}", table.count(result), label,
@@ -219,7 +235,7 @@ std::string cell_reaction_text(kafka::ErrorPathCell const& cell)
         return fmt::format("it gave up on an input after {}, and went on with the next",
                            counted(cell.input_attempts, "attempt"));
     return fmt::format("it {} ({} in total)",
-                       is_waiting(cell) ? "was still waiting"
+                       is_waiting(cell) ? "kept the dead connection open"
                                         : verbs.at(static_cast<std::size_t>(cell.reaction)),
                        counted(cell.attempts, "attempt"));
 }
@@ -240,6 +256,7 @@ nlohmann::ordered_json error_path_json(ErrorPathTable const& table)
              {"result", cell.result_name()},
              {"harm", cell_harm_names.at(static_cast<std::size_t>(cell.harm))},
              {"dependsOn", or_null(cell.depends_on)},
+             {"passesAlone", cell.passes_alone},
              {"check", kafka::cell_check_names.at(static_cast<std::size_t>(cell.check))},
              {"doubt", or_null(cell.doubt)},
              {"dropped", cell.dropped},

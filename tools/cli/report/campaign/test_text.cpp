@@ -156,33 +156,19 @@ std::string test_next_commands(RunRecord const& run, std::string const& repeat)
     return text;
 }
 
-// The cells of one group usually fail for one reason: all kills of a program, the errors of a send,
-// or those of all requests to one server.
-std::pair<std::string, std::string> finding_group(kafka::ErrorPathCell const& cell)
-{
-    if (kafka::serving::is_at_start(cell))
-        return {cell.program, cell.server + " at start"};
-    if (cell.fault >= kafka::OperationFault::killed_before)
-        return {cell.program, cell.operation.ends_with(" connection") ? cell.name() : ""};
-    if (cell.fault == kafka::OperationFault::leader_lost)
-        return {cell.program, cell.fault_name()};
-    if (is_waiting(cell))
-        return {cell.program, cell.server + " hangs"};
-    if (!cell.dropped.empty())
-        return {cell.program, std::ranges::min(cell.dropped)};
-    bool const is_own = cell.operation.starts_with("produce ") || !cell.parent.empty();
-    return {cell.program, is_own ? cell.operation : cell.server};
-}
-
 std::string error_path_findings(CampaignResult const& result, std::size_t part, bool verbose,
                                 Paint const& paint)
 {
     std::string text;
     std::set<std::pair<std::string, std::string>> shown;
+    ErrorPathTable const table = result.error_paths(part);
     for (RunRecord const* run : result.of_part(part)) {
         kafka::ErrorPathCell const* const cell = unrecovered_cell(*run);
-        if (cell == nullptr || !has_failed(*run) ||
-            (!shown.insert(finding_group(*cell)).second && !verbose))
+        if (cell == nullptr || !has_failed(*run))
+            continue;
+        JudgedCell const& judged = *std::ranges::find(table.cells, cell->name(), &JudgedCell::name);
+        if ((judged.result == CellResult::failed && judged.run != run) ||
+            (!judged.passes_alone && !shown.insert(finding_group(*cell)).second && !verbose))
             continue;
         TestProblem const problem = test_problems(*run).front();
         std::string const reaction = cell_reaction_text(*cell);
@@ -191,6 +177,14 @@ std::string error_path_findings(CampaignResult const& result, std::size_t part, 
                 wrapped_message("  ", problem.parts.detail, problem.parts.quoted_lines);
         if (problem.message.find(cell->error_line) == std::string::npos)
             text += wrapped_message("  error:   ", cell->error_line);
+        if (may_need_earlier_faults(*run))
+            text += wrapped_message(
+                "  after:   ",
+                fmt::format("{} in this run; {}", counted(earlier_fault_count(*run), "other fault"),
+                            judged.passes_alone
+                                ? "the cell passes alone, so the failure needs their damage, such "
+                                  "as used-up retries or leaked connections, or this timing"
+                                : "the cell was not decided alone"));
         for (std::string const& cause : test_details(*run).causes)
             text += wrapped_message("  cause:   ", cause);
         if (std::ranges::any_of(run->causes.value_or(Attributions{}),
@@ -207,8 +201,10 @@ std::string error_path_findings(CampaignResult const& result, std::size_t part, 
             text += wrapped_message(
                 "  hint:    ",
                 "a dropped request never gets a response, so the client needs its own deadline, "
-                "such as a read timeout, an asynchronous timeout or a watchdog; TCP keepalives "
-                "and a server's statement timeout do not end the wait");
+                "such as a read timeout, an asynchronous timeout or a watchdog, and must then "
+                "close "
+                "that connection, which stays dead; TCP keepalives and a server's statement "
+                "timeout do not end the wait");
         if (!cell->dropped.empty() && !is_waiting(*cell))
             text += wrapped_message("  hint:    ",
                                     "if this work is optional, as for a cache, pass --accept " +
@@ -353,7 +349,7 @@ std::string test_failures(CampaignResult const& result, bool verbose, Paint cons
             if (kinds.emplace(part, problems.front().name).second || verbose)
                 (has_failed(*run) ? failed : inconclusive) +=
                     line + "\n" + test_evidence_lines(*run, verbose) + test_log_lines(*run) +
-                    test_next_commands(*run, campaign.command(number)) + "\n";
+                    test_next_commands(*run, repeat_command(campaign, part, *run)) + "\n";
             else if (++brief_count <= max_brief_lines)
                 brief += fmt::format("{} ({})\n", line,
                                      sim::one_line(problem_status(problems.front(), *run)));

@@ -71,8 +71,16 @@ void add_unchecked_programs(ErrorPathTable& table, kafka::Scenario const& scenar
                                                    tag.substr(unchecked_tag.size()))});
 }
 
+bool is_accepted_as_unchecked(JudgedCell const& cell, kafka::ErrorPathSpec const& spec)
+{
+    return std::ranges::any_of(spec.accepted, [&](std::string_view pattern) {
+        return pattern.starts_with(unchecked_tag) &&
+               cell.matches(pattern.substr(unchecked_tag.size()));
+    });
+}
+
 // The `fails` cell shows whether a flow depends on an operation, possibly in another run.
-void mark_unchecked_cells(ErrorPathTable& table, kafka::ErrorPathSpec const& spec)
+void mark_unchecked_cells(ErrorPathTable& table, kafka::Scenario const& scenario)
 {
     using Check = kafka::ErrorPathCell::Check;
     std::set<std::string> observed;
@@ -84,19 +92,36 @@ void mark_unchecked_cells(ErrorPathTable& table, kafka::ErrorPathSpec const& spe
             cell.check = Check::flow;
         std::string const tag = std::string{unchecked_tag} + cell.program;
         bool const is_unobserved = cell.check == Check::none && !test_details(*cell.run).has_check;
-        bool const lacks_flow =
-            cell.check != Check::count && cell.check != Check::flow &&
-            std::ranges::count(table.gaps, tag, &ErrorPathTable::Gap::name) != 0;
+        bool const lacks_flow = cell.check != Check::count && cell.check != Check::flow &&
+                                std::ranges::count(scenario.tags, tag) != 0;
         // A recovery that was too slow for the table may have left no time for new inputs.
         if (cell.result == CellResult::survived && cell.progress == CellProgress::healed &&
             cell.doubt.empty() &&
             std::ranges::count(cell.run->result.notices, "recovery-not-tested",
                                &kafka::Notice::name) != 0)
             cell.doubt = "no new input succeeded after the fault; raise application.drain";
-        if (cell.result == CellResult::survived && std::ranges::count(spec.accepted, tag) == 0 &&
+        if (cell.result == CellResult::survived &&
             (is_unobserved || lacks_flow || !cell.doubt.empty()))
-            cell.result = CellResult::unchecked;
+            cell.result = is_accepted_as_unchecked(cell, scenario.application.error_paths)
+                              ? CellResult::accepted_unchecked
+                              : CellResult::unchecked;
     }
+}
+
+bool has_begun(kafka::ErrorPathCell const& cell)
+{
+    return cell.progress != CellProgress::waiting && cell.progress != CellProgress::met;
+}
+
+// A failure in a run of its own replaces one that followed other faults.
+void merge_cell(JudgedCell& known, JudgedCell const& later)
+{
+    bool const is_suspected =
+        known.result == CellResult::failed && may_need_earlier_faults(*known.run);
+    if (later.result > known.result || (is_suspected && later.result == CellResult::failed))
+        known = later;
+    else if (is_suspected && later.result == CellResult::survived)
+        known.passes_alone = true;
 }
 
 }  // namespace
@@ -113,6 +138,62 @@ kafka::ErrorPathCell const* unrecovered_cell(RunRecord const& run)
         if (cell.progress == CellProgress::injected || cell.progress == CellProgress::healed)
             return &cell;
     return nullptr;
+}
+
+std::size_t earlier_fault_count(RunRecord const& run)
+{
+    kafka::ErrorPathCell const* const last = unrecovered_cell(run);
+    return static_cast<std::size_t>(
+        std::ranges::count_if(test_details(run).cells, [&](kafka::ErrorPathCell const& cell) {
+            return last != nullptr && cell.progress == CellProgress::recovered &&
+                   cell.name() != last->parent;
+        }));
+}
+
+// A shortfall has followed its fault twice, with healthy rounds in between. An endless wait is for
+// the cell's own request.
+bool may_need_earlier_faults(RunRecord const& run)
+{
+    kafka::ErrorPathCell const* const cell = unrecovered_cell(run);
+    return earlier_fault_count(run) != 0 && cell->dropped.empty() && !is_waiting(*cell);
+}
+
+// The same cells and seed give the same run.
+std::vector<std::string> repeating_patterns(RunRecord const& run)
+{
+    if (auto const* const cell = unrecovered_cell(run);
+        cell != nullptr && !may_need_earlier_faults(run))
+        return cell->parent.empty() ? std::vector{cell->name()}
+                                    : std::vector{cell->parent, cell->name()};
+    std::vector<kafka::ErrorPathCell> const& cells = test_details(run).cells;
+    auto const selects_only_begun_cells = [&](std::string const& pattern) {
+        return std::ranges::all_of(
+            cells, [&](auto const& cell) { return has_begun(cell) || !cell.matches(pattern); });
+    };
+    std::vector<std::string> patterns;
+    for (kafka::ErrorPathCell const& cell : cells)
+        for (std::string const& pattern :
+             {fmt::format("*:*:{}", cell.fault_name()),
+              fmt::format("{}:*:{}", cell.program, cell.fault_name()), cell.name()})
+            if (!cell.matches_any(patterns) && has_begun(cell) && selects_only_begun_cells(pattern))
+                patterns.push_back(pattern);
+    return patterns;
+}
+
+std::pair<std::string, std::string> finding_group(kafka::ErrorPathCell const& cell)
+{
+    if (kafka::serving::is_at_start(cell))
+        return {cell.program, cell.server + " at start"};
+    if (cell.fault >= kafka::OperationFault::killed_before)
+        return {cell.program, cell.operation.ends_with(" connection") ? cell.name() : ""};
+    if (cell.fault == kafka::OperationFault::leader_lost)
+        return {cell.program, cell.fault_name()};
+    if (is_waiting(cell))
+        return {cell.program, cell.server + " hangs"};
+    if (!cell.dropped.empty())
+        return {cell.program, std::ranges::min(cell.dropped)};
+    bool const is_own = cell.operation.starts_with("produce ") || !cell.parent.empty();
+    return {cell.program, is_own ? cell.operation : cell.server};
 }
 
 std::size_t ErrorPathTable::count(CellResult result) const
@@ -136,14 +217,14 @@ ErrorPathTable error_path_table(kafka::Scenario const& scenario,
             auto const known = std::ranges::find(table.cells, cell.name(), &JudgedCell::name);
             if (known == table.cells.end())
                 table.cells.push_back(judged);
-            else if (judged.result > known->result)
-                *known = judged;
+            else
+                merge_cell(*known, judged);
         }
     std::ranges::stable_sort(table.cells, {}, &JudgedCell::program);
     add_unchecked_programs(table, scenario);
     if (!spec.is_enabled)
         return table;
-    mark_unchecked_cells(table, spec);
+    mark_unchecked_cells(table, scenario);
     for (JudgedCell& cell : table.cells)
         if (cell.result == CellResult::failed) {
             cell.harm = harm_of_cell(cell);

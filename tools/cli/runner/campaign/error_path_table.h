@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "model/serving/error_paths/cell.h"
@@ -12,7 +13,9 @@
 
 namespace odradek::cli {
 
-// A scenario's tag "unchecked:mailer" says that no flow would show a loss in that program.
+// A scenario's tag "unchecked:mailer" says that no flow would show a loss in that program, store or
+// operation. In --accept, the prefix keeps the cells running, and accepts only their lack of a
+// check.
 inline constexpr std::string_view unchecked_tag = "unchecked:";
 
 // A later value replaces an earlier one from another run.
@@ -26,12 +29,13 @@ enum class CellResult : std::uint8_t {
     unchecked,  // No check would notice if its operation never happened.
     survived,
     accepted,
+    accepted_unchecked,  // It ran without a finding.
     failed,
 };
 // JSON calls a dependent cell "not-run", and adds "dependsOn".
 inline constexpr std::array cell_result_names{"omitted",  "not-run",   "not-run",   "not-reached",
                                               "met",      "undecided", "unchecked", "survived",
-                                              "accepted", "failed"};
+                                              "accepted", "accepted",  "failed"};
 
 // Of a failed cell.
 enum class CellHarm : std::uint8_t { none, loss, stall, other };
@@ -42,6 +46,7 @@ struct JudgedCell : kafka::ErrorPathCell {
     RunRecord const* run{nullptr};
     CellHarm harm{};
     std::string depends_on{};
+    bool passes_alone{false};  // It has failed only after other faults.
 
     char const* result_name() const
     {
@@ -75,5 +80,18 @@ bool is_waiting(kafka::ErrorPathCell const& cell);
 
 // The cell after which the run stopped; null if the programs recovered from all.
 kafka::ErrorPathCell const* unrecovered_cell(RunRecord const& run);
+
+// The faults that preceded that cell in its run, apart from its parent.
+std::size_t earlier_fault_count(RunRecord const& run);
+
+// Whether damage from earlier faults may have caused the run's failure.
+bool may_need_earlier_faults(RunRecord const& run);
+
+// The values of --only that lead to the run's problem again. Empty if it had no cell.
+std::vector<std::string> repeating_patterns(RunRecord const& run);
+
+// The cells of one group usually fail for one reason: all kills of a program, the errors of a send,
+// or those of all requests to one server.
+std::pair<std::string, std::string> finding_group(kafka::ErrorPathCell const& cell);
 
 }  // namespace odradek::cli

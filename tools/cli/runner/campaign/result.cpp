@@ -118,12 +118,12 @@ bool has_all_runs(Campaign const& campaign, Report const& report)
 std::string repeat_command(Campaign const& campaign, std::size_t part, RunRecord const& record,
                            std::string const& name)
 {
-    if (kafka::ErrorPathCell const* const cell = unrecovered_cell(record)) {
+    if (std::vector<std::string> const patterns = repeating_patterns(record); !patterns.empty()) {
         Sweep sweep = campaign.sweep_of(campaign.parts()[part]);
         if (sweep.options.find(" --error-paths") == std::string::npos)
             sweep.options += " --error-paths";
-        for (std::string const& pattern : {cell->parent, cell->name()})
-            sweep.options += pattern.empty() ? "" : " --only " + shell_word(pattern);
+        for (std::string const& pattern : patterns)
+            sweep.options += " --only " + shell_word(pattern);
         return sweep.command(sweep.run_of(campaign.parts()[part].variant, record.seed));
     }
     std::size_t const run = campaign.run_of(part, record.seed);
