@@ -202,8 +202,7 @@ std::string error_path_findings(CampaignResult const& result, std::size_t part, 
                 "  hint:    ",
                 "a dropped request never gets a response, so the client needs its own deadline, "
                 "such as a read timeout, an asynchronous timeout or a watchdog, and must then "
-                "close "
-                "that connection, which stays dead; TCP keepalives and a server's statement "
+                "close that connection, which stays dead; TCP keepalives and a server's statement "
                 "timeout do not end the wait");
         if (!cell->dropped.empty() && !is_waiting(*cell))
             text += wrapped_message("  hint:    ",
