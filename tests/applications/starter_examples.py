@@ -227,7 +227,7 @@ class InitFiles:
 class DualWrite(SharedDatabase):
     def test(self, launcher, arguments):
         scenario = self.start(launcher)
-        assert scenario["tags"] == ["unchecked:first"], scenario["tags"]
+        assert scenario["tags"] == ["unchecked:first", "unchecked:second"], scenario["tags"]
         missing = self.missing_outputs(launcher, scenario, {
             "when": {"event": "ServiceResponseSent", "where": {"contains": "a3"}},
             "do": "kill-client", "target": "requester", "for": "1s"})
