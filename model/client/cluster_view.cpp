@@ -69,11 +69,20 @@ void ClusterView::forget_others(MetadataResponse const& response)
 
 bool ClusterView::update_leader(TopicPartition partition, LeaderHint hint)
 {
-    if (hint.leader == no_broker || hint.leader_epoch == no_epoch || !node_of(hint.leader))
+    if (hint.leader == no_broker || hint.leader_epoch == no_epoch)
         return false;
     Partition* const known = find(partition);
     if (known == nullptr || hint.leader_epoch <= known->leader_epoch)
         return false;
+    if (node_of(hint.leader) == nullptr) {
+        if (!hint.address.value)
+            return false;
+        brokers_.insert(
+            std::ranges::upper_bound(brokers_, hint.leader, {}, &MetadataBroker::broker),
+            {hint.leader, *hint.address.value, {}});
+        if (std::ranges::count(nodes_, *hint.address.value) == 0)  // It may be a bootstrap address.
+            nodes_.push_back(*hint.address.value);
+    }
     known->leader = hint.leader;
     known->leader_epoch = hint.leader_epoch;
     ++changes_;

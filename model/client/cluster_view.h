@@ -60,7 +60,8 @@ public:
     Update update(MetadataResponse const& response);
     // The answer names every topic there is: others are gone.
     void forget_others(MetadataResponse const& response);
-    // KIP-951: true when the hint was newer than what is known, and its broker known.
+    // KIP-951: true if the hint has a newer epoch, and the leader's address is known or in the
+    // hint. A leader that was unknown joins the brokers (Metadata.updatePartitionLeadership).
     bool update_leader(TopicPartition partition, LeaderHint hint);
     // Something else than metadata tells of a leader epoch. Who leads in a newer one is not known
     // until metadata name it: true (Metadata.updateLastSeenEpochIfNewer).

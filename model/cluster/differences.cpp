@@ -90,7 +90,6 @@ public:
             review_step(step);
         for (auto const& [name, history] : topics_)
             review_topic(name, history);
-        review_last_known_leaders();
         review_features();
         review_fault_kinds();
         if (scenario_.cluster.has_machines() &&
@@ -173,19 +172,6 @@ private:
             else if (key == "num.recovery.threads.per.data.dir" &&
                      scenario_.run.kafka >= KafkaVersion{4, 1})
                 add_difference(key, "log recovery ignores a dynamic " + key);
-    }
-
-    void review_last_known_leaders()
-    {
-        cluster_.image().for_each_partition([&](TopicPartition id,
-                                                PartitionRegistration const& partition) {
-            if (partition.isr.empty() && partition.elr.empty() &&
-                partition.last_known_elr.size() == 1 &&
-                !partition.has_replica(partition.last_known_elr.front()))
-                add_difference(cluster_.names.partition(id),
-                               "the last known leader of a partition is no longer a replica, so "
-                               "Kafka's controller would also fail to register brokers");
-        });
     }
 
     void review_topic(std::string const& name, TopicHistory const& history)

@@ -134,6 +134,7 @@ class Causes(Case):
             "last-known-leader-lacks-records", "compaction-hides-divergence",
             "fenced-replica-misses-deletion", "deleted-batch-written-again",
             "stale-coordinator-rejects-commit", "leadership-awaits-registration",
+            "reassignment-keeps-leader",
         ):
             with self.subTest(name):
                 self.assertEqual(self.names("--exhibit", name), {name})

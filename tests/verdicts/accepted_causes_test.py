@@ -198,6 +198,7 @@ class Sweeps(unittest.TestCase):
         scenario = {"version": 1, "name": "case", "run": {"kafka": "4.4", "duration": "50s"},
                     "cluster": {"brokers": {"count": 3}}, "chaos": {"faults": [wipe]},
                     "network": {"default": {"latency": "20ms"}},  # The new disk is reported late.
+                    "protocol": {"reassignment-keeps-leader": "on"},
                     "topics": {"t": {"assignment": {"0": [3]}}}}
         code, result = call_json("sweep", scenario, "--strategy=guided", "--seeds=1", "--runs=8")
         self.assertEqual(code, 2)

@@ -437,14 +437,15 @@ class Disks(Case):
 
     def test_a_new_disk_blocks_a_reassignment_only_if_that_began_before_the_restart(self):
         cut = {"at": "3500ms", "do": "partition", "between": ["broker:1", "broker:2"], "for": "5s"}
-        for start, code in (10, 0), (4, 2):
+        for start, code in (10, 0), (4, 1):
             move = step(start, "reassign", partitions=[{"topic": "t", "partition": 0,
                                                         "replicas": [2]}])
             case = scenario(cut, move, step(5, "disk-wipe", "broker:2"),
                             topic={"assignment": {"0": [1]}})
             del case["workloads"]
             result = self.result(case, code=code)
-            self.assertEqual(bool(notices(result, "model-differs")), code != 0)
+            self.assertEqual({found["cause"]["name"] for found in result["violations"]},
+                             {"reassignment-keeps-leader"} if code else set())
 
 
 class Pauses(Case):

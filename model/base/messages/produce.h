@@ -11,6 +11,7 @@
 #include "model/base/protocol/errors.h"
 #include "model/base/protocol/types.h"
 #include "model/base/record/record.h"
+#include "sim/id.h"
 #include "sim/trace/describe.h"
 
 namespace odradek::kafka {
@@ -19,10 +20,13 @@ namespace odradek::kafka {
 struct LeaderHint {
     BrokerId leader{no_broker};
     Epoch leader_epoch{no_epoch};
+    // The leader's entry in NodeEndpoints. Absent unless the responding broker knows it as alive.
+    // Unlike Kafka, it has no rack.
+    Tagged<std::optional<sim::NodeId>> address{};
 
     bool operator==(LeaderHint const&) const = default;
 };
-DESCRIBE(LeaderHint, leader, leader_epoch)
+DESCRIBE(LeaderHint, leader, leader_epoch, address)
 
 struct ProducePartitionResponse {
     TopicPartition partition;

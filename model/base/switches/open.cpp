@@ -225,6 +225,21 @@ void add_open_switches(std::vector<Switch>& switches)
          .judge = "elr-holds-committed, lost-write: the empty replica is elected when no other "
                   "replica is available"}));
     switches.push_back(row(
+        rule::reassignment_keeps_leader,
+        {.name = "reassignment-keeps-leader",
+         .doc = "Whether a reassignment completes although the metadata places its new replicas in "
+                "log directories that are not online.",
+         .source = "proposed fix to PartitionChangeBuilder and TopicDelta.localChanges, not in "
+                   "Kafka",
+         .read_in = "PartitionChangeBuilder.completeReassignmentIfNeeded",
+         .since = no_release,
+         .off = "the reassignment completes without a leader, and an added replica corrects its "
+                "directory only then",
+         .on = "the reassignment waits until a remaining replica can lead, and an added replica "
+               "corrects its directory at once",
+         .judge = "led-when-possible, unseen: the partition stays offline after a move to a broker "
+                  "whose disk was replaced"}));
+    switches.push_back(row(
         rule::leadership_awaits_registration,
         {.name = "leadership-awaits-registration",
          .doc = "Whether a KRaft broker that restarts within its session resumes that session's "

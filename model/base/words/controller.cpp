@@ -50,6 +50,20 @@ sim::Note words_of(ControllerResigned const& event, sim::Who const& /*node_names
                       fmt::format("is {} and discards its uncommitted changes", resigned));
 }
 
+sim::Note words_of(ElectionThrows const& event, sim::Who const& /*node_names*/)
+{
+    std::string const failure =
+        fmt::format("{}: the election fails, because its candidate broker-{} is not a replica",
+                    name(event.partition), event.candidate.value);
+    if (event.request == nullptr)
+        return with_plain(failure + "; discards all elections of this periodic task",
+                          failure + "; the controller tries again in 5 minutes");
+    return with_plain(
+        fmt::format("{}; discards the decisions above and fails {} with UNKNOWN_SERVER_ERROR",
+                    failure, event.request),
+        failure + "; the controller rejects the request and resigns");
+}
+
 sim::Note words_of(FeatureTooNew const& event, sim::Who const& /*node_names*/)
 {
     return with_plain(

@@ -33,6 +33,14 @@ struct ControllerResigned {
 };
 sim::Note words_of(ControllerResigned const& event, sim::Who const& node_names);
 
+// An election considered a broker that is not a replica of the partition.
+struct ElectionThrows {
+    Partition partition;
+    BrokerId candidate;
+    char const* request{nullptr};  // Null for a periodic election.
+};
+sim::Note words_of(ElectionThrows const& event, sim::Who const& node_names);
+
 struct FeatureTooNew {
     std::string_view feature;
     int level{0};

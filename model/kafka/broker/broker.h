@@ -190,6 +190,7 @@ private:
     // Without a directory, or without the one of the metadata log, the process halts.
     void look_at_directories(Out& out);
     void send_assignments(Env const& env, Out& out);
+    void send_assignments_of_change(Env const& env, Out& out);
     // -- Coordinators of every kind (broker_coordinators.cpp)
     std::vector<Coordinator*> coordinators();
     void find_coordinator(Env const& env, RequestId request, FindCoordinatorRequest const& message,

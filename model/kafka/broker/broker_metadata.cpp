@@ -11,6 +11,8 @@
 #include "model/base/config/reconfiguration.h"
 #include "model/base/protocol/client_quota_entity.h"
 #include "model/base/protocol/list_of_brokers.h"
+#include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/open.h"
 #include "model/base/words/broker.h"
 
 namespace odradek::kafka {
@@ -320,6 +322,7 @@ void Broker::maybe_publish_first(Env const& env, Out& out)
         life_ = Life::serving;
         replicas_.open_port(env, out);
         MetadataPublisher{*this, env, out}.publish_roles();
+        send_assignments_of_change(env, out);
         return begin_serving(env, out);
     }
     if (life_ != Life::recovering || !replicas_.may_load())
@@ -377,14 +380,24 @@ void Broker::on_metadata(Env const& env, MetadataImage const& image, MetadataDel
         for (auto& service : services_)
             service->on_metadata(service_context(env, out), delta);
     settle(env, out);
-    // TopicDelta.localChanges omits the directory of a replica that a reassignment has added. The
-    // record that completes the reassignment makes up for it.
-    for (AssignedReplica const& replica : replicas_.take_assignments())
-        if (PartitionRegistration const* const partition = image_.partition(replica.partition);
-            partition != nullptr && !contains(partition->adding, config_.id))
-            assignments_.assign(replica.partition, replica.directory);
-    assignments_.send(env, image_, out);
+    send_assignments_of_change(env, out);
     look_at_directories(out);
+}
+
+// TopicDelta.localChanges omits the directory of a replica that a reassignment has added. The
+// record that completes the reassignment makes up for it.
+void Broker::send_assignments_of_change(Env const& env, Out& out)
+{
+    for (AssignedReplica const& replica : replicas_.take_assignments()) {
+        PartitionRegistration const* const partition = image_.partition(replica.partition);
+        if (partition == nullptr)
+            continue;
+        if (!contains(partition->adding, config_.id) ||
+            (!partition->directory_of(config_.id).reserved() &&
+             proposed_fix(config_.switches[rule::reassignment_keeps_leader])))
+            assignments_.assign(replica.partition, replica.directory);
+    }
+    assignments_.send(env, image_, out);
 }
 
 }  // namespace odradek::kafka

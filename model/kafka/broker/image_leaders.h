@@ -17,7 +17,11 @@ public:
         PartitionRegistration const* registration = image_.partition(partition);
         if (registration == nullptr)
             return std::nullopt;
-        return LeaderHint{registration->leader, registration->leader_epoch};
+        LeaderHint hint{registration->leader, registration->leader_epoch};
+        if (BrokerRegistration const* const leader = image_.broker(hint.leader);
+            leader != nullptr && !leader->fenced)
+            hint.address.value = leader->node;
+        return hint;
     }
 
 private:

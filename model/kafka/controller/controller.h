@@ -79,6 +79,9 @@ public:
     // What was decided since it was last asked, placed in the log: each begins where the one before
     // ends. The process must append it before anything else happens.
     std::vector<BatchRef> take_appended() { return std::exchange(appended_, {}); }
+    // Whether a request has failed with an unexpected exception since the last call. The process
+    // must then resign the leadership of the quorum (QuorumController.handleEventException).
+    bool take_failure() { return std::exchange(has_failed_, false); }
 
     // -- Inputs (sim/engine/node.h), those that concern it
     // ---------------------------------------------- One of ControllerRequests.
@@ -166,6 +169,7 @@ private:
 
     Epoch epoch_{no_epoch};
     bool active_{false};
+    bool has_failed_{false};
     std::int16_t kraft_version_{0};
     TopicId least_topic_id_{1};
     MetadataImage committed_;

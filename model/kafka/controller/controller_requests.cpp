@@ -34,36 +34,37 @@ namespace {
 
 constexpr sim::Site placement_site("controller.placement");
 
-// What a controller that is not the active one says: of the whole request, or of each thing in it.
-struct NotController {
+// The response to a request that fails as a whole. Some APIs repeat the error for each entry.
+struct ErrorResponse {
     Message& said;
+    Error error;
 
     template <class Request>
     void operator()(Request const& /*asked*/) const
     {
         typename Request::Response response;
-        response.error = Error::not_controller;
+        response.error = error;
         said = std::move(response);
     }
     void operator()(IncrementalAlterConfigsRequest const& asked) const
     {
         IncrementalAlterConfigsResponse response;
         for (AlterConfigsResource const& resource : asked.resources)
-            response.resources.push_back({resource.resource, Error::not_controller, {}});
+            response.resources.push_back({resource.resource, error, {}});
         said = std::move(response);
     }
     void operator()(AlterClientQuotasRequest const& asked) const
     {
         AlterClientQuotasResponse response;
         for (AlterConfigsResource const& entity : asked.entries)
-            response.entries.push_back({entity.resource, Error::not_controller, {}});
+            response.entries.push_back({entity.resource, error, {}});
         said = std::move(response);
     }
     void operator()(ElectLeadersRequest const& asked) const
     {
         ElectLeadersResponse response;
         for (TopicPartition const partition : asked.partitions)
-            response.partitions.push_back({partition, Error::not_controller});
+            response.partitions.push_back({partition, error});
         said = std::move(response);
     }
 };
@@ -206,7 +207,7 @@ private:
 
 void Controller::on_request(Env const& env, RequestId request, Message const& message, Out& out)
 {
-    ControllerRequests::answer(message, NotController{refusal_});
+    ControllerRequests::answer(message, ErrorResponse{refusal_, Error::not_controller});
     bool const is_of_broker = holds_alternative<BrokerRegistrationRequest>(message) ||
                               holds_alternative<BrokerHeartbeatRequest>(message) ||
                               holds_alternative<UnregisterBrokerRequest>(message);
@@ -214,7 +215,15 @@ void Controller::on_request(Env const& env, RequestId request, Message const& me
         out.note(words::NotActive{request.client, name_of(message)});
         return out.reply(request, std::exchange(refusal_, {}));
     }
-    ControllerRequests::answer(message, Answers{*this, env, request, out});
+    try {
+        ControllerRequests::answer(message, Answers{*this, env, request, out});
+    } catch (CandidateIsNoReplica const& failure) {
+        out.note(words::ElectionThrows{named(image_, failure.partition), failure.candidate,
+                                       name_of(message)});
+        ControllerRequests::answer(message, ErrorResponse{refusal_, Error::unknown_server_error});
+        out.reply(request, std::exchange(refusal_, {}));
+        has_failed_ = true;
+    }
 }
 
 // Without records the answer still waits for what is not committed: it was read from there.

@@ -17,6 +17,8 @@ namespace {
 
 // What is to go on at once lets others in between (PeriodicTask.DEFAULT_IMMEDIATE_PERIOD_NS).
 constexpr Duration at_once = 10_ms;
+// PeriodicTaskControlManager.nextDelayTimeNs
+constexpr Duration after_failed_task = 5_min;
 
 }  // namespace
 
@@ -167,9 +169,15 @@ void Controller::on_elections(Env const& env, TimerKind kind, Out& out)
 {
     bool const unclean = kind == TimerKind::unclean_election;
     bool& armed = unclean ? unclean_armed_ : preferred_armed_;
-    std::vector<MetadataRecord> records =
-        unclean ? elect_unclean_leaders(view(), options_.elections_max, out)
-                : elect_preferred_leaders(view(), options_.elections_max, out);
+    std::vector<MetadataRecord> records;
+    try {
+        records = unclean ? elect_unclean_leaders(view(), options_.elections_max, out)
+                          : elect_preferred_leaders(view(), options_.elections_max, out);
+    } catch (CandidateIsNoReplica const& failure) {
+        // A periodic task fails for all partitions, but the controller stays active.
+        out.note(words::ElectionThrows{named(image_, failure.partition), failure.candidate});
+        return out.arm(timer(kind), after_failed_task);
+    }
     bool const more = static_cast<int>(records.size()) >= options_.elections_max;
     if (more)
         out.arm(timer(kind), at_once);

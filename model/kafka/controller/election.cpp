@@ -21,10 +21,8 @@ ElectionResult elect_leader(Election election, std::vector<BrokerId> const& repl
     for (BrokerId const broker : replicas)
         if (valid(broker))
             return {broker, false};
-    // Unlike Kafka, whose controller throws and resigns if that broker is no longer a replica.
     if (isr.empty() && eligible.elr.empty() && eligible.last_known != no_broker &&
-        (!eligible.last_known_must_be_acceptable ||
-         (contains(replicas, eligible.last_known) && acceptable(eligible.last_known))))
+        (!eligible.last_known_must_be_acceptable || acceptable(eligible.last_known)))
         return {eligible.last_known, true};
     if (election == Election::unclean)
         for (BrokerId const broker : replicas)

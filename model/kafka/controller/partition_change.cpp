@@ -4,6 +4,7 @@
 
 #include "model/base/protocol/list_of_brokers.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/base/switches/rules/changes.h"
 #include "model/base/switches/rules/controller.h"
 #include "model/base/switches/rules/migration.h"
@@ -33,7 +34,7 @@ struct Targets {
     Brokers elr{now.elr};
     PartitionChangeRecord record{};
 
-    void complete_reassignment()
+    void complete_reassignment(AcceptableLeader const& acceptable)
     {
         if (adding.empty() && removing.empty())
             return;
@@ -45,6 +46,10 @@ struct Targets {
         if (next_isr.empty() || next_replicas.empty() ||
             (needs_added && !contains_all(next_isr, adding)) ||
             (needs_all && !contains_all(next_isr, next_replicas)))
+            return;
+        if (std::none_of(next_isr.begin(), next_isr.end(), acceptable) &&
+            fixed_or_hit(rules.completion_needs_leader, "reassignment-keeps-leader",
+                         {change.partition}))
             return;
         isr = next_isr;
         replicas = next_replicas;
@@ -181,6 +186,7 @@ ChangeRules rules_of(ControllerView const& cluster, TopicView const& topic)
     rules.last_known_leader_must_be_acceptable =
         cluster.switches[rule::last_known_leader_must_be_acceptable];
     rules.only_replicas_eligible = cluster.switches[rule::removed_replica_not_eligible];
+    rules.completion_needs_leader = proposed_fix(cluster.switches[rule::reassignment_keeps_leader]);
     rules.default_directory = [&image = cluster.image](BrokerId broker) {
         BrokerRegistration const* const registration = image.broker(broker);
         return registration != nullptr ? registration->default_directory() : unassigned_directory;
@@ -194,7 +200,7 @@ BuiltChange build_change(PartitionChange const& change, AcceptableLeader const& 
     PartitionRegistration const& now = change.registration;
     Targets work{change, now, rules};
     work.record.partition = change.partition;
-    work.complete_reassignment();
+    work.complete_reassignment(acceptable);
     work.find_eligible();
     BuiltChange built;
     built.replicas = work.replicas;
@@ -202,6 +208,9 @@ BuiltChange build_change(PartitionChange const& change, AcceptableLeader const& 
     built.eligible = work.eligible();
     built.elected = elect_leader(change.election, work.replicas, work.isr, now.leader, acceptable,
                                  built.eligible);
+    if (BrokerId const elected = built.elected.leader;
+        elected != no_broker && !now.has_replica(elected) && acceptable(elected))
+        throw CandidateIsNoReplica{change.partition, elected};
     work.take(built.elected);
     work.raise_epoch_if_lost(now.replicas, work.replicas);
     work.say_elr();

@@ -42,6 +42,7 @@ struct ChangeRules {
     bool added_replicas_suffice{false};
     bool last_known_leader_must_be_acceptable{true};  // KAFKA-19522
     bool only_replicas_eligible{false};               // Not so in Kafka.
+    bool completion_needs_leader{false};              // Not so in Kafka.
     // Where a replica goes of which nothing was said; empty: migrating.
     std::function<DirectoryId(BrokerId)> default_directory{};
 };
@@ -57,8 +58,16 @@ struct BuiltChange {
     Eligible eligible{};
 };
 
+// The IllegalArgumentException of PartitionRegistration.directory: an election looks up the
+// directory of a live candidate that is not a replica. It aborts the controller's whole event.
+struct CandidateIsNoReplica {
+    TopicPartition partition;
+    BrokerId candidate;
+};
+
 // In Kafka's order: complete a reassignment, find the eligible leaders, elect, raise the leader
 // epoch if a replica leaves, then ELR, ISR, epoch on shrinking, last known leader, assignment.
+// Throws CandidateIsNoReplica.
 BuiltChange build_change(PartitionChange const& change, AcceptableLeader const& acceptable,
                          ChangeRules const& rules);
 

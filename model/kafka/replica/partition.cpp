@@ -40,6 +40,15 @@ bool Partition::tell_divergence(FetchPartition const& wanted,
     return true;
 }
 
+// KafkaApis.getCurrentLeader
+LeaderHint Partition::leader_hint(BrokerDirectory const& brokers) const
+{
+    LeaderHint hint = leader_hint();
+    if (BrokerEntry const* const entry = brokers.find(leader_); entry != nullptr && !entry->fenced)
+        hint.address.value = entry->node;
+    return hint;
+}
+
 // The order is Kafka's, and matters: epoch, leadership, membership (KAFKA-13837, KAFKA-14078), then
 // the log; being out of range wins over diverging (KAFKA-12996).
 void Partition::read(ReplicaContext const& at, FetchRequest const& request,
@@ -51,7 +60,7 @@ void Partition::read(ReplicaContext const& at, FetchRequest const& request,
     auto const refuse = [&](Error error) {
         response.error = error;
         if (error == Error::not_leader_or_follower || error == Error::fenced_leader_epoch)
-            response.current_leader = leader_hint();  // KIP-951
+            response.current_leader = leader_hint(at.brokers);  // KIP-951
         at.out.note(words::FetchRefused{.partition = name(),
                                         .reader = request.replica,
                                         .offset = wanted.fetch_offset,

@@ -102,7 +102,8 @@ public:
     }
     void set_topic_config(sim::Ref<TopicConfig> topic) { topic_ = std::move(topic); }
     LeaderHint leader_hint() const { return {leader_, leader_epoch_}; }
-    std::int32_t min_isr() const;  // Effective.
+    LeaderHint leader_hint(BrokerDirectory const& brokers) const;  // With the leader's address.
+    std::int32_t min_isr() const;                                  // Effective.
 
     // What an input changed, for the owner to act on.
     struct Changed {

@@ -28,7 +28,8 @@ void ProducePurgatory::add(Env const& env, AppendAsker asker, Instant deadline,
     deadlines_.add(env, deadline, id, out);
 }
 
-void ProducePurgatory::check(std::uint32_t slot, Partition const* partition, Error gone, Out& out)
+void ProducePurgatory::check(std::uint32_t slot, Partition const* partition, Error gone,
+                             BrokerDirectory const& brokers, Out& out)
 {
     if (slot >= by_slot_.size())
         return;
@@ -58,7 +59,7 @@ void ProducePurgatory::check(std::uint32_t slot, Partition const* partition, Err
             status.response.error = state.error;
             status.response.base_offset = no_offset;
             if (state.error == Error::not_leader_or_follower)
-                status.response.current_leader = partition->leader_hint();  // KIP-951
+                status.response.current_leader = partition->leader_hint(brokers);  // KIP-951
             if (partition != nullptr)
                 out.note(words::ProduceOver{.partition = partition->name(),
                                             .end = waiter.required,

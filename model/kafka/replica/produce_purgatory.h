@@ -54,7 +54,8 @@ public:
     // Something changed in the partition of that slot (null: it is hosted no more, and `gone` is
     // what is told): its high watermark, its leadership, a flush. Answers every request that is
     // decided by that.
-    void check(std::uint32_t slot, Partition const* partition, Error gone, Out& out);
+    void check(std::uint32_t slot, Partition const* partition, Error gone,
+               BrokerDirectory const& brokers, Out& out);
     // `late`: what producers are told of what is not replicated in time.
     void on_timer(Env const& env, Error late, Out& out);
 

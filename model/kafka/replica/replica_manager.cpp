@@ -152,7 +152,7 @@ void ReplicaManager::delete_strays(Env const& env, Out& out)
 void ReplicaManager::wake(ReplicaContext const& at, std::uint32_t slot, Error gone)
 {
     logs_.checkpoints().watermarks_moved();
-    produces_.check(slot, partitions_.at(slot), gone, at.out);
+    produces_.check(slot, partitions_.at(slot), gone, brokers_, at.out);
     check_deletes(at, slot);
     fetches_.wake(at, partitions_, slot);
 }
@@ -326,7 +326,7 @@ void ReplicaManager::on_flushed(Env const& env, sim::FileId file, Out& out)
         out.observe(LogFlushed{self_, partition.id(), log.recovery_point()});
     if (awaited && partition.is_leader() && partition.advance_high_watermark(context(env, out)))
         return on_log_changed(env, partition.id(), out);
-    produces_.check(slot, partitions_.at(slot), Error::unknown_topic_or_partition, out);
+    produces_.check(slot, partitions_.at(slot), Error::unknown_topic_or_partition, brokers_, out);
 }
 
 // -- Periodic ---------------------------------------------------------------------------------

@@ -79,6 +79,7 @@ public:
     void open_port(Env const& env, Out& out);
     // Controlled shutdown has begun.
     void set_shutting_down() { shutting_down_ = true; }
+    bool is_shutting_down() const { return shutting_down_; }
     // With ZooKeeper a broker that shuts down fetches from no leader that is new to it.
     void follow_nobody_anew() { follows_anew_ = false; }
     // Who leads the metadata quorum as far as is known: AlterPartition goes there.

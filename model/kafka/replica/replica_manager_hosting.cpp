@@ -220,7 +220,7 @@ void ReplicaManager::on_disk_error(Env const& env, std::uint32_t directory, sim:
     // KAFKA-10778: nothing may be written behind it until somebody has taken the directory offline.
     if (append && !switches_[rule::appends_fenced_after_error] &&
         partitions_.at(slot)->forget_refused(at)) {
-        produces_.check(slot, nullptr, Error::kafka_storage_error, out);
+        produces_.check(slot, nullptr, Error::kafka_storage_error, brokers_, out);
         out.arm(timer(TimerKind::failed_append, directory), handling_of_failed_append);
         return;
     }

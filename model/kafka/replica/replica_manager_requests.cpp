@@ -124,7 +124,7 @@ void ReplicaManager::produce_one(ReplicaContext const& at, ProducePartition cons
     status.slot = slot;
     status.response.error = appended.error;
     if (appended.error == Error::not_leader_or_follower) {
-        status.response.current_leader = partition.leader_hint();  // KIP-951
+        status.response.current_leader = partition.leader_hint(at.brokers);  // KIP-951
         at.out.note(words::NotTheLeader{.partition = partition.name(),
                                         .leader = partition.leader(),
                                         .epoch = partition.leader_epoch()});

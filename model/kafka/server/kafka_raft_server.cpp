@@ -313,6 +313,9 @@ struct KafkaRaftServer::Answers {
             return refuse(message);
         server.controller_->set_kraft_version(server.raft_.kraft_version());
         server.controller_->on_request(env, request, message, out);
+        if (server.controller_->take_failure())
+            server.raft_.resign(env, server.controller_->epoch(),
+                                "a controller event failed with an unexpected exception", out);
         server.settle(env, out);
     }
     void operator()(BrokerRequests, Message const& message) const

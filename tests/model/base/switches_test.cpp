@@ -116,6 +116,7 @@ TEST_CASE("a version has the rules that its last release has, and no others")
         "log-start-written-at-once",
         "producer-begins-at-zero",
         "proposal-outlives-equal-epoch",
+        "reassignment-keeps-leader",
         "recovery-stops-at-a-gap",
         "reelected-leader-forgets-followers",
         "removed-replica-not-eligible",

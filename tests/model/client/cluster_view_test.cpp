@@ -76,6 +76,18 @@ TEST_CASE("a leader hint counts when it is newer and its broker is known")
     CHECK(*view.leader_node(orders_0) == sim::NodeId{2});
 }
 
+TEST_CASE("a leader hint with an address adds an unknown broker")
+{
+    ClusterView view;
+    view.update(test::metadata_of(3, 1, Epoch{5}));
+    CHECK_FALSE(view.update_leader(orders_0, {BrokerId{7}, Epoch{5}, {sim::NodeId{9}}}));
+    CHECK(view.nodes().size() == 3);
+    CHECK(view.update_leader(orders_0, {BrokerId{7}, Epoch{6}, {sim::NodeId{9}}}));
+    REQUIRE(view.leader_node(orders_0) != nullptr);
+    CHECK(*view.leader_node(orders_0) == sim::NodeId{9});
+    CHECK(view.nodes().size() == 4);
+}
+
 TEST_CASE(
     "an epoch that others tell of deposes the leader that is known, until metadata name another")
 {

@@ -51,6 +51,14 @@ constexpr CauseRow replication_cause_rows[] = {
                 "the last known leader, and can be elected with an empty log.",
      .breaks = "led-when-possible",
      .also_breaks = broken_by_log_loss},
+    {.name = "reassignment-keeps-leader",
+     .title = "a reassignment completes without a leader",
+     .summary = "A reassignment to a broker whose disk was just replaced completes, although that "
+                "broker cannot be elected. If it then registers after an unclean restart, the "
+                "controller throws an exception and resigns at every attempt.",
+     .breaks = "led-when-possible replicas-identical-after-settle unseen not-recovered "
+               "all-partitions-online quorum-led-after-settle controller-present "
+               "metadata-followed"},
     {.name = "last-in-sync-not-called-off",
      .title = "a cancelled reassignment deletes the ISR",
      .summary = "With ZooKeeper, cancelling a reassignment deletes the only in-sync replica.",

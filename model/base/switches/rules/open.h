@@ -35,6 +35,7 @@ enum OpenRule : SwitchId {
     driver_begins_anew,
     producer_begins_at_zero,
     shared_quota_is_owed,
+    reassignment_keeps_leader,
 };
 
 }  // namespace odradek::kafka::rule

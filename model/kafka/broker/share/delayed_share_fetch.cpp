@@ -45,6 +45,12 @@ bool DelayedShareFetch::needs_attempt(Instant now, std::set<std::uint32_t> const
 bool DelayedShareFetch::try_complete(ServiceContext const& at, SharePartitionManager& manager,
                                      Results& results)
 {
+    for (Target const& target : targets_)
+        if (Error const error = leadership_error(at, target.partition);
+            error != Error::none && manager.active(target.instance) != nullptr) {
+            results[target.partition].error = error;
+            manager.unload_if_fenced(at, {request_.group, target.partition}, error);
+        }
     if (remote_reads_.empty()) {
         std::vector<Read> reads = acquirable(at, manager);
         bool const has_expired = at.env.now >= deadline_;

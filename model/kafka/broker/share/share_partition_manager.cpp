@@ -320,9 +320,12 @@ Instant SharePartitionManager::poll(ServiceContext const& at)
         if (!instance.unloaded) {
             SharePartitionKey const& key = instance.partition.identity().key;
             Partition const* const hosted = at.replicas.partition(key.partition);
-            if (hosted == nullptr || !hosted->is_leader())
+            // In a controlled shutdown, ReplicaManager.applyLocalFollowersDelta calls no partition
+            // listener. The former leader then accepts acknowledgements until a fetch fails.
+            if (hosted == nullptr || (!hosted->is_leader() && !at.replicas.is_shutting_down()))
                 unload(at, key, leadership_error(at, key.partition));
-            else if (Offset const current = hosted->log().high_watermark();
+            else if (Offset const current =
+                         hosted->is_leader() ? hosted->log().high_watermark() : no_offset;
                      std::exchange(instance.high_watermark, current) != current)
                 effects_.woken.insert(it->first);
         }

@@ -64,6 +64,7 @@ public:
                                      Waiter waiter);
     void release_session(ServiceContext const& at, SharePartitionKey const& key,
                          std::string const& member);
+    void unload_if_fenced(ServiceContext const& at, SharePartitionKey const& key, Error error);
     void unload_group(ServiceContext const& at, std::string const& group);
     void unload_all(ServiceContext const& at, Error reason);
 
@@ -95,7 +96,6 @@ private:
     bool resets_truncated_state(ServiceContext const& at, Instance const& instance,
                                 ShareState const& stored);
     void unload(ServiceContext const& at, SharePartitionKey const& key, Error reason);
-    void unload_if_fenced(ServiceContext const& at, SharePartitionKey const& key, Error error);
 
     std::map<std::uint32_t, Instance> instances_;
     std::map<SharePartitionKey, std::uint32_t> current_;

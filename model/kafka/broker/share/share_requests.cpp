@@ -140,8 +140,10 @@ void ShareRequests::start_fetch(ServiceContext const& at, Pending& pending, Shar
     std::vector<DelayedShareFetch::Target> targets;
     for (TopicPartition const id : sessions_.fetch_order(pending.session, fetch.session_epoch)) {
         Error error = access_error(at.image, fetch.denied_topics.value, id);
-        if (error == Error::none && wants_records)
+        if (error == Error::none && wants_records) {
             error = leadership_error(at, id);
+            manager_.unload_if_fenced(at, {fetch.group, id}, error);
+        }
         if (error != Error::none)
             pending.results[id].error = error;
         else if (wants_records)

@@ -227,10 +227,10 @@ TEST_CASE("a leader that loses its leadership answers who waits, and says who le
     auto const waits = bench.produce(-1, BatchSpec{});
     bench.apply({.leader = 3, .epoch = 1, .partition_epoch = 1});
     CHECK(bench.produced(waits).error == Error::not_leader_or_follower);
-    CHECK(bench.produced(waits).current_leader == LeaderHint{BrokerId{3}, Epoch{1}});
+    CHECK(bench.produced(waits).current_leader == LeaderHint{BrokerId{3}, Epoch{1}, {NodeId{3}}});
     auto const later = bench.produce(-1, BatchSpec{});
     CHECK(bench.produced(later).error == Error::not_leader_or_follower);
-    CHECK(bench.produced(later).current_leader == LeaderHint{BrokerId{3}, Epoch{1}});
+    CHECK(bench.produced(later).current_leader == LeaderHint{BrokerId{3}, Epoch{1}, {NodeId{3}}});
 }
 
 TEST_CASE("a partition nobody knows is told apart from one led elsewhere")
@@ -378,7 +378,7 @@ TEST_CASE("epochs are compared before anything else (KIP-320)")
     CHECK(bench.fetched({.replica = 2, .epoch = 6}).error == Error::unknown_leader_epoch);
     CHECK(bench.fetched({.replica = -1, .epoch = 4}).error == Error::fenced_leader_epoch);
     CHECK(bench.fetched({.replica = 2, .epoch = 4}).current_leader ==
-          LeaderHint{BrokerId{1}, Epoch{5}});
+          LeaderHint{BrokerId{1}, Epoch{5}, {NodeId{1}}});
     // A consumer that knows no epoch is not checked.
     CHECK(bench.fetched({.replica = -1, .epoch = -1, .max_wait = 0_ms}).error == Error::none);
     // A node that is no replica: its epoch is right, so it is its metadata that is ahead
