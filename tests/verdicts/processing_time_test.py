@@ -27,6 +27,18 @@ class ProcessingTime(unittest.TestCase):
         case = scenario(seconds=10, p={**PRODUCER, "rate": "100/s", "processingPerRecord": "200ms"})
         self.assertEqual(first_run(case, "--check-reckoning", code=0)["records"]["sent"], 25)
 
+    def test_the_backlog_counts_the_polled_records_that_the_lag_omits(self):
+        for work in "between-polls", "handed-over":
+            for metric, code in ("consumer.lag", 0), ("consumer.backlog", 1):
+                case = scenario(seconds=40, p={**PRODUCER, "rate": "20/s", "records": 300}, app={
+                    "type": "consumer-group", "group": "g", "topics": ["t"], "work": work,
+                    "start": "25s", "commit": "sync", "processingPerRecord": "40ms",
+                    "config": {"auto.offset.reset": "earliest"}})
+                case["expect"] = {"metrics": [
+                    {"metric": metric, "window": ["31s", "40s"], "max": {"max": 100}}]}
+                with self.subTest(work=work, metric=metric):
+                    first_run(case, code=code)
+
     def test_a_slow_transform_exceeds_its_transaction_timeout(self):
         self.assertFalse(happens(pipeline(processingPerRecord="200ms"), "TransactionCommitted"))
         first_run(pipeline(processingPerRecord="200ms"), code=(1, 2))

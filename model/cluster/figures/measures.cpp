@@ -34,7 +34,7 @@ bool is_count(MetricBound const& bound)
 bool needs_samples(MetricBound const& bound, Statistic statistic)
 {
     bool const is_gauge =
-        is_metadata_gauge(bound.metric) || bound.metric == "consumer.lag" ||
+        is_metadata_gauge(bound.metric) || bound.metric.starts_with("consumer.") ||
         bound.metric == "share.lag" || bound.metric == "share.start-offset" ||
         bound.metric.starts_with("tiered.local.") || bound.metric.starts_with("tiered.remote.") ||
         bound.metric.starts_with("tiered.copy-lag.") || bound.metric == "directory.replicas" ||

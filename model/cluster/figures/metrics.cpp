@@ -107,7 +107,7 @@ bool is_outage(MetricBound const& bound)
 }
 
 std::optional<std::int64_t> consumer_lag(Labels const& labels, Situation const& cluster,
-                                         GroupFigures const* groups)
+                                         GroupFigures const* groups, LagOrigin origin)
 {
     std::optional<std::int64_t> lag;
     MetadataImage const& image = cluster.image();
@@ -136,7 +136,10 @@ std::optional<std::int64_t> consumer_lag(Labels const& labels, Situation const& 
         }
         for_each_named(image, labels, [&](TopicPartition id, PartitionRegistration const& of) {
             if (std::optional<Offset> const position = reader->position(id)) {
-                add(id, of.leader, *position);
+                Offset const polled = origin == LagOrigin::position
+                                          ? no_offset
+                                          : reader->work().first_unprocessed(id);
+                add(id, of.leader, polled == no_offset ? *position : polled);
                 unassigned[group].erase(id);
             }
         });
@@ -191,9 +194,11 @@ std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& 
             alive += broker.fenced ? 0 : 1;
         return alive;
     }
-    if (metric == "consumer.lag")
+    if (metric.starts_with("consumer."))
         return consumer_lag(labels, cluster,
-                            labels.contains("client") ? nullptr : &figures.groups());
+                            labels.contains("client") ? nullptr : &figures.groups(),
+                            metric == "consumer.lag" ? LagOrigin::position
+                                                     : LagOrigin::first_unprocessed);
     if (metric == open_time || metric == "produce.ack.latency") {  // The longest.
         MetricBound bound;
         bound.metric = metric;

@@ -22,11 +22,13 @@ std::uint64_t abandoned_records(NodeId node, Situation const& cluster);
 // Returns nullopt if the metric has no value yet.
 std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& labels,
                                          Situation const& cluster, Figures const& figures);
+enum class LagOrigin : std::uint8_t { position, first_unprocessed };
 // How far readers are behind the leaders' high watermarks, over the partitions that the labels
 // name.
 // With `groups`, a partition that no running member reads counts from its committed offset.
 std::optional<std::int64_t> consumer_lag(Labels const& labels, Situation const& cluster,
-                                         GroupFigures const* groups = nullptr);
+                                         GroupFigures const* groups = nullptr,
+                                         LagOrigin origin = LagOrigin::position);
 
 // A metric such as "group.records.repeated" over the groups that match the labels: the sum for a
 // count, or the maximum for a duration.

@@ -24,7 +24,7 @@ std::vector<std::string_view> labels_of_metric(std::string_view metric)
         return {"topic", "partition", "broker", "directory"};
     if (metric.starts_with("group."))
         return {"group"};
-    if (metric.starts_with("share.") || metric == "consumer.lag")
+    if (metric.starts_with("share.") || metric.starts_with("consumer."))
         return {"topic", "partition", "group", "workload", "client"};
     if (metric == "brokers.alive" || metric == "quorum.voters")
         return {};
@@ -81,6 +81,14 @@ private:
 
 void LabelChecker::check_metric_labels(std::string const& metric, Node const& bound)
 {
+    auto const has_worker = [](Workload const& workload) {
+        auto const* const reader = std::get_if<ReaderWorkload>(&workload.is);
+        return reader != nullptr && reader->work == Work::handed_over;
+    };
+    if (metric == "consumer.lag" && std::ranges::any_of(scenario_.workloads, has_worker))
+        decoder_.warning(bound.member("metric")->value,
+                         "consumer.lag omits the records that wait for a worker thread",
+                         "consumer.backlog includes them");
     if (Member const* const workload = bound.member("workload"))
         check_applies(metric, *workload);
     Member const* const labels = bound.member("labels");

@@ -58,8 +58,8 @@ void add_coverage_limits(ExternalResult& external, std::vector<Notice>& notices,
 {
     std::vector<CoverageLimit>& limits = external.limits;
     add_invariant_limits(limits, kind);
-    for (char const* metric :
-         {"consume.latency", "group.partitions.moved", "group.idle.time", "group.records.repeated"})
+    for (char const* metric : {"consume.latency", "consumer.backlog", "group.partitions.moved",
+                               "group.idle.time", "group.records.repeated"})
         limits.push_back(
             {metric, "metric", "requests do not show polls, processing or partition ownership"});
     limits.push_back(
