@@ -98,6 +98,16 @@ class Replay(Saved):
         self.assertIn(f"odradek debug {self.saved}, and then `run #1000`", done.stderr)
         self.exits(64, "replay", self.saved, "--event", "999999999")
 
+    def test_its_trace_has_the_filters_of_run(self):
+        def trace(*words):
+            return self.exits(0, *words).stdout.split("\n\n")[0]
+
+        filters = ("--story", "--about", "broker-1", "--from", "0.1s", "--to", "2s")
+        filtered = trace("replay", self.saved, *filters)
+        self.assertEqual(filtered, trace("run", "quiet.json", *filters))
+        self.assertNotEqual(filtered, trace("replay", self.saved, "--story"))
+        self.exits(64, "replay", self.saved, "--story", "--about", "brokr-1")
+
     def test_something_else_happens_from_a_moment_on_and_the_two_are_compared(self):
         done = self.exits(0, "replay", self.saved, "--until", "2s", "--then", CRASH, "--story")
         story, rest = done.stdout.split("\n\n", 1)

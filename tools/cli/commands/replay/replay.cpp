@@ -25,17 +25,18 @@
 #include "tools/cli/runner/results/outcome_figures.h"
 #include "tools/cli/runner/results/result_json.h"
 #include "tools/cli/runner/results/result_text.h"
+#include "tools/cli/runner/results/story_choice.h"
 #include "tools/cli/runner/results/summary.h"
+#include "tools/cli/runner/runs/arguments.h"
 #include "tools/cli/runner/runs/causes.h"
 
 namespace odradek::cli {
 
 namespace {
 
-struct ReplayArguments : ScenarioArguments {
+struct ReplayArguments : ScenarioArguments, StoryArguments {
     std::string event;              // replay, debug: the number of an event.
     std::vector<std::string> then;  // replay: steps, as JSON or in files.
-    bool story{false};
 };
 
 using kafka::Cluster;
@@ -138,12 +139,6 @@ RunRecord new_record(NamedRun const& run)
     return record;
 }
 
-void tell_story(Cluster& cluster, bool routine)
-{
-    cluster.listen([](sim::StoryEvent const& event) { fmt::print("{}", sim::story_lines(event)); },
-                   routine ? sim::Telling::everything : sim::Telling::decisions);
-}
-
 NamedRun run_to_replay(ReplayArguments const& arguments)
 {
     std::string const& given = arguments.files.front();
@@ -181,6 +176,8 @@ public:
         : arguments_(arguments),
           json_(is_json(arguments.format)),
           story_(arguments.story && !json_),
+          choice_(
+              read_story_choice(arguments.from, arguments.to, arguments.about, arguments.story)),
           run_(run_to_replay(arguments)),
           moment_(moment_of(arguments, run_)),
           note_("repeat: " + command())
@@ -191,6 +188,8 @@ public:
     {
         if (run_.scenario->external && (!arguments_.then.empty() || !arguments_.set.empty()))
             refuse_change_of_served_run(arguments_.then.empty() ? "--set" : "--then");
+        if (arguments_.then.empty() && arguments_.set.empty())  // These can add names and time.
+            check_choice(choice_, run_.alone.variants, moment_.time);
         bool const is_another_run =
             moment_.given() || !arguments_.then.empty() || !arguments_.set.empty();
         if (!arguments_.quiet && is_another_run)
@@ -207,6 +206,13 @@ public:
     }
 
 private:
+    void tell_story(Cluster& cluster) const
+    {
+        cluster.listen(
+            [this](sim::StoryEvent const& event) { fmt::print("{}", choice_.lines_of(event)); },
+            arguments_.verbose ? sim::Telling::everything : sim::Telling::decisions);
+    }
+
     // As its `run` takes it.
     std::string place_in_debug() const
     {
@@ -277,7 +283,7 @@ private:
             Cluster cluster(run_.scenario, run_.seed);
             cluster.track_delays();
             if (story_)
-                tell_story(cluster, arguments_.verbose);
+                tell_story(cluster);
             finished = run_.saved && !moment_.given() ? run_as_saved(cluster, *run_.saved)
                                                       : run_to(cluster, moment_);
             stopped_ = moment_.given() && !cluster.over();
@@ -345,7 +351,7 @@ private:
         for (std::string const& steps : arguments_.then)
             scenario = with_more_steps(*scenario, steps, other.now(), "--then");
         if (story_)
-            tell_story(other, arguments_.verbose);
+            tell_story(other);
         other.lengthen_timeline(scenario);
         bool const finished = run_to(other, {});
         if (story_)
@@ -367,7 +373,7 @@ private:
             keep_failure(record, [&] {
                 Cluster cluster(run.scenario, run.seed);
                 if (tells)
-                    tell_story(cluster, arguments_.verbose);
+                    tell_story(cluster);
                 finished = finished && run_to(cluster, moment_);
                 conclude_run(cluster, finished, moment_, record);
             });
@@ -408,6 +414,7 @@ private:
     ReplayArguments const& arguments_;
     bool json_;
     bool story_;
+    StoryChoice choice_;
     NamedRun run_;
     Moment moment_;
     CrashNote note_;
@@ -449,8 +456,7 @@ static void replay_options(Options& options, ReplayArguments& a)
         "Override a scenario field and compare the result with the original run. May be repeated.");
     options.value("--seed", a.seed, "N", "Use this seed instead of the run's own.");
     options.variant(a);
-    options.flag("--story", a.story,
-                 "Print a trace of each process's decisions before the result.");
+    story_options(options, a);
     options.format(a);
     options.flag("-v,--verbose", a.verbose,
                  "Print the full result, and include routine events in the --story trace.");

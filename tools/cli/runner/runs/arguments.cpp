@@ -5,6 +5,20 @@
 
 namespace odradek::cli {
 
+void story_options(Options& options, StoryArguments& a)
+{
+    options.flag("--story", a.story,
+                 "Print a trace of each process's decisions before the result. Add -v to include "
+                 "routine events.");
+    options.value("--from", a.from, "TIME", "Start the --story trace at this virtual time.");
+    options.value(
+        "--to", a.to, "TIME",
+        "End the --story trace at this virtual time. The run still continues to its end.");
+    options.value("--about", a.about, "NAME",
+                  "Limit the --story trace to one partition, group, transactional id or process, "
+                  "such as orders-0 or broker-1.");
+}
+
 void run_options(Options& options, RunArguments& a)
 {
     options.value("FILE", a.files, "FILE",
@@ -25,16 +39,7 @@ void run_options(Options& options, RunArguments& a)
                   "Begin the result with the findings of this kind and their mechanisms, also "
                   "harmless ones: lost, duplicates, failed-sends, backlog, delay, rebalances, "
                   "disk-usage and others.");
-    options.flag("--story", a.story,
-                 "Print a trace of each process's decisions before the result. Add -v to include "
-                 "routine events.");
-    options.value("--from", a.from, "TIME", "Start the --story trace at this virtual time.");
-    options.value(
-        "--to", a.to, "TIME",
-        "End the --story trace at this virtual time. The run still continues to its end.");
-    options.value("--about", a.about, "NAME",
-                  "Limit the --story trace to one partition, group, transactional id or process, "
-                  "such as orders-0 or broker-1.");
+    story_options(options, a);
     options.format(a);
     options.value("--out", a.out, "DIR",
                   "Save the result, trace and scenario in DIR/<name>/<variant>/<seed>/ for later "

@@ -8,11 +8,17 @@
 
 namespace odradek::cli {
 
-struct RunArguments : ScenarioArguments {
+struct StoryArguments {
     bool story{false};  // Prints a trace of the run.
     std::string from;   // The start of the trace.
     std::string to;     // The end of the trace.
     std::string about;  // Restricts the trace to this subject.
+};
+
+// Declares --story and its filters.
+void story_options(Options& options, StoryArguments& a);
+
+struct RunArguments : ScenarioArguments, StoryArguments {
     std::string symptom;
     std::string out;
     std::string backend;
