@@ -8,7 +8,7 @@ import shutil
 import signal
 import tempfile
 
-from harness import LMDB_BACKEND, SCENARIOS, Case, main, start
+from harness import LMDB_BACKEND, SCENARIOS, Case, main, odradek, start
 
 
 def scenario(name):
@@ -37,6 +37,13 @@ class StorageCase(Case):
 
 
 class Posix(StorageCase):
+    def test_a_full_summary_keeps_the_storage_result_and_has_no_empty_table(self):
+        for name in ("first-failure", "checkout", "groups/killed-at-its-work"):
+            done = odradek("run", scenario(name), "--seeds", "1", "--no-fsync", "--backend",
+                           "posix", "--data", self.path(name))
+            self.assertIn("posix returned", done.stdout)
+            self.assertNotRegex(done.stdout, r"p99 latency +max\n +\d+ more rows? not shown")
+
     def test_a_run_is_the_same_on_every_backend(self):
         for name in ("replication/leader-crash", "replication/power-loss-of-all-replicas"):
             arguments = (scenario(name), "--seeds", "1", "--no-fsync")

@@ -1,6 +1,7 @@
 #include "tools/cli/output/screen.h"
 
 #include <algorithm>
+#include <span>
 
 #include "sim/trace/one_line.h"
 #include "tools/cli/output/counted.h"
@@ -21,7 +22,13 @@ std::string section_text(ScreenSection const& section, std::size_t omission_line
     std::string text;
     std::string labels;
     std::size_t omitted = 0;
-    for (ScreenEntry const& entry : section.entries) {
+    for (std::size_t i = 0; i < section.entries.size(); ++i) {
+        ScreenEntry const& entry = section.entries[i];
+        if (entry.rows != 0) {
+            auto const rows = std::span{section.entries}.subspan(i + 1, entry.rows);
+            text += std::ranges::all_of(rows, &ScreenEntry::omitted) ? "" : entry.text;
+            continue;
+        }
         if (!entry.omitted) {
             text += entry.text;
             continue;

@@ -22,6 +22,7 @@ struct ScreenEntry {
     Relevance relevance{Relevance::detail};
     std::string label{};  // Printed in its place if the entry is omitted; may be empty.
     bool omitted{false};
+    std::size_t rows{0};  // A table's header is shown only with one of these next entries.
 };
 
 struct ScreenSection {

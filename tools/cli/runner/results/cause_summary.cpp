@@ -41,7 +41,7 @@ std::string general_notice_text(kafka::Notice const& notice)
     static std::map<std::string_view, std::string_view> const texts{
         {"client-errors", "client calls returned errors"},
         {"key-order", "retries or changed partitioning reordered a key"},
-        {"settle-extended", "the run continued until a Kafka timeout expired"},
+        {"settle-extended", "the run continued while work was pending"},
         {"failed-send-arrived", "sends that did not succeed reached the log"},
         {"polled-not-processed", "a consumer polled records that it did not process"},
         {"partitions-uneven", "a few partitions got most of the records"},

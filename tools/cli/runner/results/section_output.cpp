@@ -78,10 +78,14 @@ ScreenSection section_summaries(std::vector<kafka::ResultSection> const& section
 {
     ScreenSection screen{"line"};
     for (kafka::ResultSection const& section : sections)
-        for (std::size_t i = 0; i < section.summary.size(); ++i)
+        for (std::size_t i = 0; i < section.summary.size(); ++i) {
+            // The user has asked for this result, with --backend.
+            bool const is_requested = section.key == "storage" && i == 0;
             screen.entries.push_back({(i == 0 ? "  " + section.title + "\n" : "") +
                                           paragraph("    ", 4, sim::one_line(section.summary[i])),
-                                      important_if(i < 2), section.title});
+                                      is_requested ? Relevance::essential : important_if(i < 2),
+                                      section.title});
+        }
     return screen;
 }
 

@@ -6,7 +6,9 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include "model/base/config/values.h"
 #include "model/cluster/storage_check.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/screen.h"
@@ -367,7 +369,9 @@ std::string violation_lines(Report const& report, RunRecord const& run, std::siz
                              !cause.title.empty() && cause.pointer.empty();
     text += screen_lines(
         4, "cause: " + cause_title(*found) + (needs_title ? ": " + cause.title : "") +
-               (needs_title && !cause.settings.empty() ? " (" + cause.settings + ")" : ""));
+               (needs_title && !cause.settings.empty()
+                    ? fmt::format(" (see {})", fmt::join(kafka::split(cause.settings, ' '), ", "))
+                    : ""));
     if (in_detail)
         text += screen_lines(4, cause_description(found->cause));
     else if (!violation.is_allowed() && !found->cause.workaround.empty())
@@ -401,9 +405,10 @@ void show_violations(ScreenSection& section, Report const& report, RunRecord con
             if (auto const* const found = find_cause(run, i);
                 found != nullptr && !run.result.expected[i] &&
                 causes.insert(found->cause.name).second)
-                section.entries.push_back({violation_lines(report, run, i, false),
-                                           important_if(is_known_bug(*found) || causes.size() <= 2),
-                                           found->cause.name});
+                section.entries.push_back(
+                    {violation_lines(report, run, i, false),
+                     important_if(is_known_bug(*found) || causes.size() <= 2),
+                     fmt::format("{} ({})", found->invariant, found->cause.name)});
     }
     if (std::size_t const shown = section.entries.size(); total > shown)
         section.entries.push_back(

@@ -82,6 +82,8 @@ std::vector<ScreenEntry> workload_rows(Report const& report)
             entries.push_back({line, harmed != 0 && std::ssize(entries) <= harmed
                                          ? Relevance::essential
                                          : important_if(entries.size() < 2)});
+    if (!entries.empty())
+        entries.front().rows = entries.size() - 1;
     return entries;
 }
 
