@@ -94,10 +94,11 @@ std::string GroupLaws::generation_text(std::string const& group, std::int32_t ge
 void GroupLaws::changed(GroupStateChanged const& now, Moment at)
 {
     // An empty group can expire, and its successor counts generations from the beginning. A former
-    // member may still be processing, but shares no generation with the new ones.
+    // member may still be processing, but shares no generation with the new ones. In contrast, a
+    // new coordinator that loads an earlier state continues the same group.
     if (auto const before = states_.find(now.group);
         before != states_.end() && before->second.is == GroupState::empty &&
-        now.generation < before->second.generation)
+        now.from == GroupState::empty && now.generation < before->second.generation)
         for (auto& [partition, progress] : progress_[now.group])
             for (auto& [client, owner] : progress.owners)
                 owner.generation = generation_of_expired_group;
