@@ -399,6 +399,23 @@ TEST_CASE("a producer is stalled until it gets an acknowledgement after healing,
     CHECK(!traffic.stalled_producer(healed, {}));
 }
 
+TEST_CASE("a workload that keeps reading the same records after the healing is in a loop")
+{
+    cli::TrafficMonitor traffic(kafka::Scenario{});
+    auto const read = [&traffic](int seconds, std::int64_t from, std::int64_t to) {
+        sim::Instant const now{seconds * second};
+        traffic.observe(now, kafka::RecordsConsumed{.from = {from}, .to = {to}}, 4);
+        return traffic.looping_workload({30 * second}, now);
+    };
+    CHECK(!read(20, 0, 40));
+    CHECK(!read(25, 0, 40));
+    CHECK(!read(31, 0, 20));
+    CHECK(!read(32, 20, 40));
+    CHECK(read(36, 0, 40) == 4U);
+    CHECK(!traffic.looping_workload({30 * second}, {50 * second}));
+    CHECK(!read(41, 0, 41));
+}
+
 TEST_CASE("traffic is not drained while an earlier send to another partition is pending")
 {
     kafka::BatchRef earlier;

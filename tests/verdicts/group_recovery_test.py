@@ -32,12 +32,33 @@ def isolated_coordinator(draw):
     return scenario(draw, group, [fault], settle="40s")
 
 
+def slow_member(draw, limit_ms):
+    """Its first poll has all 160 records, and takes at least 4.8 s. A late commit is rejected."""
+    group = {"start": "12s", "commit": draw.choice(["sync", "async"]),
+             "processingPerRecord": f"{draw.randint(30, 60)}ms",
+             "config": {"auto.offset.reset": "earliest", "max.poll.interval.ms": limit_ms}}
+    return scenario(draw, group, [], settle=f"{draw.randint(20_000, 40_000)}ms",
+                    maxSettleExtension=draw.choice(["0s", "1m", "15m"]))
+
+
 class GroupRecovery(unittest.TestCase):
     def test_an_expiry_that_was_never_replicated_takes_no_partition_away(self):
         for number in range(40):
             with self.subTest(number):
-                self.assertEqual(first_run(isolated_coordinator(random.Random(number)))["violations"],
-                                 [])
+                run = first_run(isolated_coordinator(random.Random(number)))
+                self.assertEqual(run["violations"], [])
+
+    def test_a_member_that_repeats_a_slow_poll_for_ever_has_not_recovered(self):
+        for number in range(30):
+            with self.subTest(number):
+                draw = random.Random(number)
+                run = first_run(slow_member(draw, draw.randint(2000, 4500)))
+                self.assertIn("not-recovered", [notice["name"] for notice in run["notices"]])
+
+    def test_a_member_within_its_poll_interval_passes(self):
+        for number in range(10):
+            with self.subTest(number):
+                first_run(slow_member(random.Random(number), 10_000), code=0)
 
 
 if __name__ == "__main__":

@@ -84,6 +84,7 @@ public:
     std::string const& member_id() const { return member().identity().member; }
     std::vector<TopicPartition> const& assigned() const { return member().assigned(); }
     bool stable() const { return member().stable(); }
+    bool is_busy_after(Duration absence) const { return member().is_busy_after(absence); }
     // The timeout of the JoinGroup request in flight; nothing if there is none.
     std::optional<Duration> pending_join_timeout() const;
     GroupStatistics const& statistics() const { return statistics_; }

@@ -76,6 +76,9 @@ struct CoordinatorRequestManager::Answers {
     void disconnected(NetworkClient::Lost const& lost) const
     {
         manager.on_disconnected(context, lost);
+        // NetworkClient.processDisconnection, which a disconnect by the client itself skips.
+        if (!context.config.is_librdkafka)
+            context.metadata.on_disconnected(context.env, false);
     }
 
 private:

@@ -30,6 +30,10 @@ void GroupMembership::set_polling(Instant now, bool polling)
 {
     if (polling || polling_)
         last_poll_ = now;
+    if (polling && !polling_)
+        last_absence_ = now - absent_since_;
+    else if (!polling && polling_)
+        absent_since_ = now;
     polling_ = polling;
 }
 

@@ -35,6 +35,8 @@ public:
     void poll(GroupTurn const& context);
     // Records whether the application is in poll(). max.poll.interval.ms runs while it is not.
     virtual void set_polling(Instant now, bool polling);
+    // The application is outside poll(), and its previous absence lasted at least that long.
+    bool is_busy_after(Duration absence) const { return !polling_ && last_absence_ >= absence; }
     // Whether poll() blocks on the group, and returns no records, for up to its timeout.
     // `lacks_positions` means that some partition has no fetch position yet.
     virtual bool holds_poll(GroupTurn const& context, bool lacks_positions) const = 0;
@@ -104,6 +106,8 @@ private:
 
     std::uint64_t topics_matched_at_{
         0};  // The metadata update count when the pattern was last matched.
+    Instant absent_since_;
+    Duration last_absence_;
     Instant timer_deadline_{Instant::never()};
     std::optional<Error> failed_;
 };

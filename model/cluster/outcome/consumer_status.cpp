@@ -67,6 +67,13 @@ sim::Duration consumer_recovery_timeout(ConsumerConfig const& config, sim::Durat
            std::max(config.session_timeout, session);
 }
 
+// A member that was too slow rejoins, and can get the same records again for ever. It is stable
+// only for the start of each attempt, so it has not recovered until it finishes a poll in time.
+bool repeats_slow_poll(Reader const& reader)
+{
+    return reader.group()->is_busy_after(reader.config().max_poll_interval);
+}
+
 FinalState::UnmetState unstable_member(Reader const& reader, bool has_died)
 {
     ConsumerCoordinator const& member = *reader.group();
@@ -80,6 +87,8 @@ FinalState::UnmetState unstable_member(Reader const& reader, bool has_died)
         message += fmt::format(": it is waiting for a JoinGroup response, for up to {} (see "
                                "max.poll.interval.ms)",
                                to_string(*timeout));
+    else if (repeats_slow_poll(reader))
+        message += ": its previous poll exceeded max.poll.interval.ms";
     return {message};
 }
 
@@ -164,8 +173,9 @@ void ConsumerInspection::add_running(Reader const& reader, Workload const& workl
         return;
     }
     bool const assigns = assigns_partitions(workload);
-    if (!status_.instability && (reader.finished() || !member->stable() ||
-                                 (!assigns && !coordinated_.members.contains(member->member_id()))))
+    bool const is_member = assigns || (coordinated_.members.contains(member->member_id()) &&
+                                       !repeats_slow_poll(reader));
+    if (!status_.instability && (reader.finished() || !member->stable() || !is_member))
         status_.instability = unstable_member(reader, false);
     Ownership& ownership = ownerships_[assigns ? workload.name : ""];
     ownership.wanted.merge(wanted);

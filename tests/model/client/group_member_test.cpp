@@ -173,6 +173,28 @@ TEST_CASE("a lookup of the coordinator that fails is followed by another one (KA
     CHECK(member.coordinator->joins.size() == 1);
 }
 
+TEST_CASE("a broken connection to the coordinator refreshes the metadata")
+{
+    for (char const* protocol : {"classic", "consumer"}) {
+        CAPTURE(protocol);
+        Member member;
+        member.config = {{"auto.offset.reset", "earliest"}, {"group.protocol", protocol}};
+        World w = member.world();
+        w.start();
+        w.run_until({4'000'000'000});
+        std::size_t const before = w.requests_of<MetadataRequest>();
+        bool breaks = true;
+        w.broker = [&](NodeId node, Message const& message) -> test::Answer {
+            if (holds_alternative<OffsetCommitRequest>(message) && std::exchange(breaks, false))
+                return {{}, true};
+            return (*member.coordinator)(node, message);
+        };
+        w.run_until({12'000'000'000});
+        REQUIRE(!breaks);
+        CHECK(w.requests_of<MetadataRequest>() == before + 1);
+    }
+}
+
 TEST_CASE("work in another thread: only what it is done with is committed, and polling goes on")
 {
     for (Work const work : {Work::paused, Work::handed_over}) {

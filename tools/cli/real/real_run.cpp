@@ -205,6 +205,8 @@ private:
             return problem;
         if (auto const client = traffic_.stalled_producer(healed_, journal_.facts().client_kills))
             return journal_.names().client(*client) + " was still waiting for an acknowledgement";
+        if (auto const workload = traffic_.looping_workload(healed_, clock_.now()))
+            return scenario_->workloads[*workload].name + " kept reading the same records";
         return {};
     }
 

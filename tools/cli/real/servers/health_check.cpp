@@ -69,6 +69,12 @@ void TrafficMonitor::observe(sim::Instant at, kafka::Observation const& observat
             end = std::max(end, written->base_offset.value + 1);
     } else if (auto const* read = get_if<kafka::RecordsConsumed>(&observation)) {
         std::int64_t& end = read_[{workload, read->partition}];
+        Rewinds& rewinds = rewinds_[{workload, read->partition}];
+        if (read->to.value > end)
+            rewinds.times.clear();
+        else if (read->from.value < rewinds.position)
+            rewinds.times.push_back(at);
+        rewinds.position = read->to.value;
         end = std::max(end, read->to.value);
     } else if (auto const* shared = get_if<kafka::ShareConsumerEvent>(&observation);
                shared != nullptr && shared->kind == kafka::ShareConsumerEvent::Kind::delivered) {
@@ -108,6 +114,20 @@ std::optional<std::uint32_t> TrafficMonitor::stalled_producer(sim::Instant heale
             stalled = stalled && !(killed == client && at + quiet_period >= producer.sent_at);
         if (stalled)
             return client;
+    }
+    return std::nullopt;
+}
+
+std::optional<std::uint32_t> TrafficMonitor::looping_workload(sim::Instant healed,
+                                                              sim::Instant now) const
+{
+    for (auto const& [key, rewinds] : rewinds_) {
+        auto const& times = rewinds.times;
+        if (times.size() < 2 || times[times.size() - 2] < healed)
+            continue;
+        // The loop has ended if its next round is long overdue.
+        if (now - times.back() <= (times.back() - times[times.size() - 2]) * 2 && !is_drained(now))
+            return key.first;
     }
     return std::nullopt;
 }

@@ -48,8 +48,15 @@ public:
     // faults were healed. `kills` lists the time and client of each kill.
     using Kills = std::vector<std::pair<sim::Instant, std::uint32_t>>;
     std::optional<std::uint32_t> stalled_producer(sim::Instant healed, Kills const& kills) const;
+    // A workload that still reads, and has gone back at least twice since it last read a new record
+    // of some partition and since the faults were healed.
+    std::optional<std::uint32_t> looping_workload(sim::Instant healed, sim::Instant now) const;
 
 private:
+    struct Rewinds {
+        std::int64_t position{0};
+        std::vector<sim::Instant> times;  // Since the last new record.
+    };
     struct Producer {
         std::optional<std::uint64_t> pending;  // The last record, until it has an outcome.
         std::map<kafka::TopicPartition, std::uint64_t> pending_by_partition;  // Likewise.
@@ -64,6 +71,7 @@ private:
 
     std::map<kafka::TopicPartition, std::int64_t> written_;  // Exclusive end offsets.
     std::map<std::pair<std::uint32_t, kafka::TopicPartition>, std::int64_t> read_;  // By workload.
+    std::map<std::pair<std::uint32_t, kafka::TopicPartition>, Rewinds> rewinds_;    // Likewise.
     std::map<std::uint32_t, Producer> producers_;
     sim::Instant last_activity_;
     bool has_consumers_;
