@@ -12,6 +12,8 @@ import textwrap
 from typing import Any
 
 from hard_generator import generate_hard
+from harm_figures import harm_table, headline
+from harm_generator import FIRST_HARM_NUMBER
 from kinds_generator import (
     FIRST_KIND_NUMBER,
     FIRST_MIXED_NUMBER,
@@ -26,6 +28,7 @@ FIRST_HARD_NUMBER = 1001  # From here on, hard_generator.py makes the scenarios.
 HARD_NUMBERS = range(FIRST_HARD_NUMBER, FIRST_KIND_NUMBER)
 # The scenarios that are published as unseen. Move the range after they have corrected the model.
 MIXED_NUMBERS = range(FIRST_MIXED_NUMBER + 20, FIRST_MIXED_NUMBER + 40)
+HARM_NUMBERS = range(FIRST_HARM_NUMBER, FIRST_HARM_NUMBER + 30)  # Likewise.
 UNFINISHED = ["interrupted"]  # The differences of an attempt that a resumed command repeats.
 
 
@@ -141,24 +144,19 @@ def first_attempts(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
                  if line.get("differences") != UNFINISHED}.values())
 
 
+def verdict_attempts(path: pathlib.Path) -> list[dict[str, Any]]:
+    """The first attempts of the scenarios that measure verdicts instead of findings."""
+    return [line for line in first_attempts(read_lines(path)) if line["number"] < FIRST_HARM_NUMBER]
+
+
 def violations(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """The attempts in which the run on Kafka reported a violation."""
     return [line for line in lines if line.get("verdict") == "violated"]
 
 
-def headline(path: pathlib.Path) -> str:
-    """Counts only scenarios with a violation, where a model that always passes scores 0 %."""
-    every = violations(first_attempts(read_lines(path)))
-    hard = [line for line in every if line["number"] in HARD_NUMBERS]
-    return textwrap.fill(
-        f"In {len(every)} generated scenarios whose first run on Kafka reported a violation, "
-        f"{seed_share(every)} of simulated seeds did too. In the {len(hard)} with overlapping "
-        f"faults, only {seed_share(hard)} did.", 120)
-
-
 def verdicts_table(path: pathlib.Path) -> str:
     """The agreement of each group of scenarios, separately for each verdict of Kafka."""
-    lines = first_attempts(read_lines(path))
+    lines = verdict_attempts(path)
     groups = {
         "simple; every third is unsafe by construction": range(1, FIRST_HARD_NUMBER),
         "two to four overlapping faults": HARD_NUMBERS,
@@ -184,9 +182,8 @@ def verdicts_table(path: pathlib.Path) -> str:
 
 def violations_summary(path: pathlib.Path) -> str:
     """Counts the violations that every seed missed, and those that did not recur on Kafka."""
-    lines = read_lines(path)
-    first = violations(first_attempts(lines))
-    latest = {line["number"]: line["verdict"] for line in lines if "verdict" in line}
+    first = violations(verdict_attempts(path))
+    latest = {line["number"]: line["verdict"] for line in read_lines(path) if "verdict" in line}
     missed = sum("violated" not in line["simulated"] for line in first)
     gone = sum(latest[line["number"]] != "violated" for line in first)
     return textwrap.fill(
@@ -215,7 +212,7 @@ def seed_share(lines: list[dict[str, Any]]) -> str:
 def kinds_table(path: pathlib.Path) -> str:
     """Counts the first attempt of each hard scenario, and of each one for a kind of fault."""
     by_kind: dict[str, list[dict[str, Any]]] = {kind: [] for kind in OTHER_KINDS + MACHINE_KINDS}
-    for line in first_attempts(read_lines(path)):
+    for line in verdict_attempts(path):
         if line["number"] >= FIRST_HARD_NUMBER:
             generator = generate_with_kind if line["number"] >= FIRST_KIND_NUMBER else generate_hard
             for kind in kinds_in(generator(line["number"])):
@@ -229,8 +226,10 @@ def kinds_table(path: pathlib.Path) -> str:
 
 def generated_blocks(path: pathlib.Path) -> dict[str, str]:
     """The text that the pages quote from the generated scenarios, by the name of its marker."""
+    harm = [line for line in first_attempts(read_lines(path)) if line["number"] in HARM_NUMBERS]
     return {
-        "agreement headline": headline(path),
+        "agreement headline": headline(harm),
+        "agreement of findings": harm_table(harm),
         "agreement by verdict": verdicts_table(path),
         "missed violations": violations_summary(path),
         "agreement of delays": delays_summary(path),

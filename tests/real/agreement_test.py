@@ -17,10 +17,10 @@ import unittest.mock
 
 import generated
 from agreement_record import (
+    HARM_NUMBERS,
     MIXED_NUMBERS,
     delays_summary,
     generated_blocks,
-    headline,
     kinds_table,
     read_lines,
     verdicts_table,
@@ -154,7 +154,7 @@ class Agreement(unittest.TestCase):
         self.assertEqual(re.findall(r"\d+", delays_summary(record)), ["18", "20", "25"])
         self.assertIn("correct the model | - (0) | 97 % (19) | 0 % (1) |", verdicts_table(record))
 
-    def test_the_headline_counts_only_first_attempts_with_a_violation_on_kafka(self):
+    def test_the_violations_count_only_first_attempts(self):
         record = self.folder / "generated.ndjson"
         generated.append(record, {"number": 1001, "differences": ["interrupted"]})
         for number, verdict, simulated in (
@@ -165,11 +165,31 @@ class Agreement(unittest.TestCase):
             (1002, "held", {"held": 20}),
             (5001, "violated", {"held": 20}),
             (5001, "violated", {"violated": 20}),
+            (HARM_NUMBERS[0], "violated", {"violated": 20}),
         ):
             generated.append(record, {"number": number, "verdict": verdict, "simulated": simulated})
-        self.assertEqual(re.findall(r"\d+", headline(record)), ["4", "38", "2", "25"])
         self.assertEqual(re.findall(r"\d+", violations_summary(record)), ["2", "1", "4"])
         self.assertIn("| **all** | 38 % (4) | 100 % (1) | - (0) |", verdicts_table(record))
+
+    def test_the_findings_of_each_side_count_in_first_attempts(self):
+        record = self.folder / "generated.ndjson"
+        for number, findings in (
+            (7001, [("confirmed", 11), ("confirmed", 10), ("notConfirmed", 10)]),
+            (7002, [("onlyOnKafka", 0), ("notConfirmed", 20), ("notCompared", 20)]),
+            (7002, [("confirmed", 20)]),
+            (7003, [("confirmed", 20)]),
+            (6001, [("confirmed", 20)]),
+        ):
+            generated.append(record, {"number": number, "agrees": True, "findings": [
+                {"result": result, "seeds": seeds} for result, seeds in findings]})
+        generated.append(record, {"number": 7005, "agrees": False})
+        blocks = generated_blocks(record)
+        self.assertEqual(re.findall(r"\d+", blocks["agreement headline"]),
+                         ["4", "75", "3", "4", "67", "2", "3"])
+        self.assertEqual([re.findall(r"\d+", row)
+                          for row in blocks["agreement of findings"].splitlines()[2:]],
+                         [["75", "3", "4", "0", "0", "1"], ["50", "2", "4", "0", "0", "1"],
+                          ["67", "2", "3", "0", "0", "1"], ["1", "1"], ["1", "1"]])
 
     def test_the_pages_quote_each_figure_of_the_record_once(self):
         pages = "".join(page.read_text() for page in self.agreement.PAGES)

@@ -29,7 +29,8 @@ class Ci(unittest.TestCase):
         for name in (".ci/run", "tools/test", "tools/lint", "tools/setup.sh",
                      "tools/scripts/test_summary.py", "tests/real/agreement.py",
                      "tests/real/agreement_record.py", "tests/real/generator.py",
-                     "tests/real/hard_generator.py", "tests/real/kinds_generator.py"):
+                     "tests/real/hard_generator.py", "tests/real/kinds_generator.py",
+                     "tests/real/harm_generator.py", "tests/real/harm_figures.py"):
             shutil.copy(ROOT / name, self.root / name)
         for name in ("node", "npm", "chromium", "javac"):
             self.stub(f"bin/{name}", "")
