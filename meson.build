@@ -47,7 +47,7 @@ add_project_arguments(
 jumbo = get_option('jumbo')
 jumbo_args = jumbo ? ['-w'] : []
 if jumbo and cxx.get_id() == 'gcc'
-  jumbo_args += '--param=ggc-min-heapsize=1000000'
+  jumbo_args += '--param=ggc-min-heapsize=' + (get_option('large_heap') ? '2500000' : '1000000')
   # g++ would clear a structure of a few hundred bytes with an instruction that has a high startup
   # cost. Other builds omit this option, because the clang-based tools that read their compile
   # commands do not know it.

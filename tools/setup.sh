@@ -401,11 +401,18 @@ jumbo() {
   if [ "${room:-3}" -ge 3 ]; then echo true; else echo false; fi
 }
 
+# Whether each core has enough memory for a compiler that collects no garbage.
+large_heap() {
+  room=$(memory Total)
+  if [ "${room:-0}" -ge $((6 * $(cores))) ]; then echo true; else echo false; fi
+}
+
 # compilers DIR: how many may run at once: one for each core, as far as there is memory.
 compilers() {
   count=$(cores)
   each=1
   [ ! -f "$1/tools/compile/running.cpp" ] || each=3
+  ! grep -qs ggc-min-heapsize=2500000 "$1/build.ninja" || each=5
   room=$(memory Available)
   if [ -n "$room" ] && [ "$((room / each))" -lt "$count" ]; then
     count=$((room / each))
@@ -434,7 +441,8 @@ configure_release() {
     say 'configuring build/release (the first build takes a few minutes)'
     # Meson remembers a header it did not find, so it looks for doctest only once tools/test has
     # installed it.
-    configure "$dir" --buildtype=release "-Djumbo=$(jumbo)" -Dtests=disabled "-Dcomplete=$1"
+    configure "$dir" --buildtype=release "-Djumbo=$(jumbo)" "-Dlarge_heap=$(large_heap)" \
+      -Dtests=disabled "-Dcomplete=$1"
   elif "$1" && ! grep -q '^build tools/odradek:' "$dir/build.ninja"; then
     configure "$dir" -Dcomplete=true
   fi

@@ -22,11 +22,19 @@ def run(commands):
 
 class Setup(unittest.TestCase):
     def compilers(self, files):
+        return int(self.within_limits(files, "compilers /none"))
+
+    def within_limits(self, files, command):
         folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         for name, text in files.items():
             (folder / name).parent.mkdir(exist_ok=True)
             (folder / name).write_text(text + "\n")
-        return int(run(f"cgroup={folder}; nproc() {{ echo 2; }}; compilers /none").stdout)
+        return run(f"cgroup={folder}; nproc() {{ echo 2; }}; {command}").stdout.strip()
+
+    def test_the_large_heap_needs_enough_memory_for_each_core(self):
+        for gigabytes, expected in (11, "false"), (12, "true"):
+            command = f"memory() {{ echo {gigabytes}; }}; large_heap"
+            self.assertEqual(self.within_limits({}, command), expected)
 
     def test_a_containers_limits_reduce_the_number_of_compilers(self):
         self.assertEqual(self.compilers({"cpu.max": "max 100000", "memory.max": "max"}), 2)
