@@ -1,6 +1,7 @@
 # Backends of others, as shared libraries: the example. They know one header of ours.
 install_headers('../backend_plugin.h', subdir: 'odradek')
-lmdb_dep = cxx.find_library('lmdb', has_headers: ['lmdb.h'], required: get_option('lmdb'))
+# Meson remembers a missing header, but asks pkg-config again after tools/test has installed LMDB.
+lmdb_dep = dependency('lmdb', method: 'pkg-config', required: get_option('lmdb'))
 lmdb_found = lmdb_dep.found()
 if lmdb_found
   lmdb_backend = shared_module('odradek_lmdb',
