@@ -38,11 +38,20 @@ class StorageCase(Case):
 
 class Posix(StorageCase):
     def test_a_full_summary_keeps_the_storage_result_and_has_no_empty_table(self):
-        for name in ("first-failure", "checkout", "groups/killed-at-its-work"):
-            done = odradek("run", scenario(name), "--seeds", "1", "--no-fsync", "--backend",
-                           "posix", "--data", self.path(name))
-            self.assertIn("posix returned", done.stdout)
-            self.assertNotRegex(done.stdout, r"p99 latency +max\n +\d+ more rows? not shown")
+        group = {"type": "consumer-group", "group": "g", "topics": ["t"], "commit": "sync",
+                 "processingPerRecord": "70ms", "config": {"auto.offset.reset": "earliest"}}
+        case = {"version": 1, "name": "full", "run": {"kafka": "4.4", "duration": "60s"},
+                "cluster": {"brokers": {"count": 3}},
+                "topics": {"t": {"partitions": 2, "replicationFactor": 3}},
+                "workloads": {"p": {"type": "producer", "topic": "t", "rate": "20/s"}, "c": group},
+                "timeline": [
+                    {"at": "15s", "do": "power-loss", "target": "leader:t-0", "for": "12s"},
+                    {"at": "40s", "do": "kill-client", "target": "client:c", "for": "3s"}]}
+        text = odradek("run", "-", "--no-fsync", "--backend", "posix", "--data", self.path("data"),
+                       input=json.dumps(case)).stdout
+        self.assertRegex(text, r"more rows? not shown")
+        self.assertIn("posix returned", text)
+        self.assertNotRegex(text, r"p99 latency +max\n +\d+ more rows? not shown")
 
     def test_a_run_is_the_same_on_every_backend(self):
         for name in ("replication/leader-crash", "replication/power-loss-of-all-replicas"):
