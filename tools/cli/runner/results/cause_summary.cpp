@@ -9,6 +9,7 @@
 
 #include "sim/trace/one_line.h"
 #include "tools/cli/output/counted.h"
+#include "tools/cli/output/paragraph.h"
 #include "tools/cli/runner/results/findings/run_findings.h"
 #include "tools/cli/runner/results/headline.h"
 #include "tools/cli/runner/results/notice_text.h"
@@ -157,7 +158,6 @@ ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const
 
 ScreenSection sweep_notice_section(std::span<Report const> reports, bool counts_searches)
 {
-    constexpr std::size_t max_length = 100;
     bool const shows_all = reports.size() == 1 && !counts_searches;
     std::size_t runs = 0;
     for (Report const& report : reports)
@@ -173,14 +173,14 @@ ScreenSection sweep_notice_section(std::span<Report const> reports, bool counts_
         Relevance const relevance = count.first.relevance.value_or(notice_relevance(name));
         if (!essential && !shows_all)
             continue;
-        std::string line = sim::one_line(
-            fmt::format("  {}{} in {} of {} ({}): {}", conclusive ? "" : "inconclusive: ", name,
-                        count.runs, total, count.first_run,
-                        essential ? count.first.what : general_notice_text(count.first)));
-        if (!essential && relevance < Relevance::important && line.size() > max_length)
-            line = line.substr(0, line.rfind(' ', max_length - 4)) + " ...";
-        line += count.first.expected ? " (expected)\n" : "\n";
-        section.entries.push_back({line, essential ? Relevance::important : relevance, name});
+        std::string const text = sim::one_line(fmt::format(
+            "{}{} in {} of {} ({}): {}{}", conclusive ? "" : "inconclusive: ", name, count.runs,
+            total, count.first_run, essential ? count.first.what : general_notice_text(count.first),
+            count.first.expected ? " (expected)" : ""));
+        // A detail is wrapped, so that its full height counts when the screen is fitted.
+        bool const is_detail = !essential && relevance < Relevance::important;
+        section.entries.push_back({is_detail ? paragraph("  ", 4, text) : "  " + text + "\n",
+                                   essential ? Relevance::important : relevance, name});
     }
     return section;
 }
