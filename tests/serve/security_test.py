@@ -1,6 +1,7 @@
 """TLS, SASL and ACLs in `odradek serve`. conformance/ compares the responses with Kafka's."""
 import base64
 import contextlib
+import itertools
 import json
 import socket
 import ssl
@@ -18,6 +19,7 @@ PASSWORD = "correct-horse"
 USER = ("--user", f"alice:{PASSWORD}")
 WRITE = {"principal": "User:alice", "operations": ["Write"], "topic": "orders"}
 TOPIC_DENIED, GROUP_DENIED, LOGIN_FAILED = 29, 30, 58
+TLS_HANDSHAKE = 22
 
 
 def scenario(**security):
@@ -37,6 +39,25 @@ def trusting(server, client=None):
     if client:
         context.load_cert_chain(Path(server.ready["security"]["caFile"]).with_name(client))
     return context
+
+
+def client_hello(context):
+    hello = ssl.MemoryBIO()
+    with contextlib.suppress(ssl.SSLWantReadError):
+        context.wrap_bio(ssl.MemoryBIO(), hello, server_hostname="localhost").do_handshake()
+    return hello.read()
+
+
+def with_java_extension(hello):
+    """Appends signature_algorithms_cert, which Java sends and OpenSSL does not."""
+    extension = bytes.fromhex("0032 0006 0004 0403 0804")
+    extensions = 43  # After the headers, the version and the random bytes.
+    for width in (1, 2, 1):  # The session id, the cipher suites and the compression methods.
+        extensions += width + int.from_bytes(hello[extensions:extensions + width], "big")
+    result = bytearray(hello + extension)
+    for place in (3, 7, extensions):  # The lengths of the record, the message and the extensions.
+        result[place:place + 2] = (len(result) - place - 2).to_bytes(2, "big")
+    return result
 
 
 class SecurityCase(unittest.TestCase):
@@ -146,16 +167,38 @@ class WrongClientTest(SecurityCase):
             with self.subTest(has_arrived), Server(scenario(), "--tls") as server:
                 working, leaving = self.connect(server, trusting(server)), self.connect(server)
                 self.assertEqual(produce(working), 0)
-                hello = ssl.MemoryBIO()
-                with contextlib.suppress(ssl.SSLWantReadError):
-                    trusting(server).wrap_bio(ssl.MemoryBIO(), hello,
-                                              server_hostname="localhost").do_handshake()
-                leaving.socket.sendall(hello.read())
+                leaving.socket.sendall(client_hello(trusting(server)))
                 if has_arrived:
                     leaving.socket.recv(1, socket.MSG_PEEK)
                 leaving.close()
                 self.assertEqual(produce(working), 0)
                 self.assertIn("tls-abandoned", json.dumps(self.finish(server)["notices"]))
+
+    def test_a_java_handshake_may_end_with_a_java_client_that_sends_alerts(self):
+        java = "apache-kafka-java"
+        # The working client, whether it closes, whether the handshake is Java's, and the exit code.
+        cases = [(java, "3.2.0", True, True, 0), (java, "3.10.0-SNAPSHOT", True, True, 0),
+                 (java, "7.2.1-ccs", True, True, 0), (java, "7.1.9-ccs", True, True, 2),
+                 (java, "3.1.2", True, True, 2), (java, "unknown", True, True, 2),
+                 ("other", "4.0.0", True, True, 2), (java, "4.0.0", True, False, 2),
+                 (java, "4.0.0", False, True, 1)]
+        for tls, case in itertools.product((ssl.TLSVersion.TLSv1_2, ssl.TLSVersion.TLSv1_3), cases):
+            name, version, closes, is_java, code = case
+            with self.subTest(tls=tls, case=case), Server(scenario(), "--tls") as server:
+                context = trusting(server)
+                context.maximum_version = tls
+                working, leaving = self.connect(server, context), self.connect(server)
+                working.call("ApiVersions", 3, client_software_name=name,
+                             client_software_version=version)
+                self.assertEqual(produce(working), 0)
+                hello = client_hello(context)
+                leaving.socket.sendall(with_java_extension(hello) if is_java else hello)
+                self.assertEqual(leaving.socket.recv(1 << 16)[0], TLS_HANDSHAKE)
+                leaving.close()
+                if closes:
+                    working.close()
+                server.control("/v1/cluster")
+                self.finish(server, code)
 
 
 class TlsTest(SecurityCase):

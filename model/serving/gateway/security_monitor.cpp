@@ -17,6 +17,18 @@ static std::string describe_secure_client(std::string const& name, std::string c
                : fmt::format("{} (client.id {})", name, client_id.substr(0, max_id_bytes));
 }
 
+// Before 3.2, the Java client rejects a certificate without an alert. Confluent's builds, such as
+// 7.2.0-ccs, have other numbers.
+static bool is_alerting_java(ApiVersionsRequest const& software)
+{
+    std::string const& text = software.client_software_version;
+    std::optional<KafkaVersion> const version =
+        parse_kafka_version(text.substr(0, text.find('.', text.find('.') + 1)));
+    bool const is_confluent = text.ends_with("-ccs") || text.ends_with("-ce");
+    return software.client_software_name == "apache-kafka-java" && version &&
+           *version >= (is_confluent ? KafkaVersion{7, 2} : KafkaVersion{3, 2});
+}
+
 SecurityMonitor::SecurityMonitor(Scenario const& scenario)
     : expect_(std::make_shared<Expect const>(scenario.expect)),
       is_secured_(scenario.has_sasl() || scenario.has_tls())
@@ -139,27 +151,29 @@ std::string SecurityMonitor::fail(Context const& context, ConnectionSecurity con
     std::string const message = sim::one_line(
         describe_secure_client(connection.client_name, context.origin.client_id) + " " + problem);
     ++failures_;
-    bool const is_new = logins_.on_failure({context.origin.client, context.origin.client_id, user,
-                                            message, benign_cause, context.now, context.event});
+    bool const is_new =
+        logins_.on_failure({context.origin.client, context.origin.client_id, user, message,
+                            benign_cause, context.now, context.event, connection.is_java});
     return is_new ? message : "";
 }
 
 void SecurityMonitor::on_transport_input(Context const& context, ConnectionSecurity& connection,
                                          ExternalInput const& input)
 {
+    bool const is_abandoned = input.kind == ExternalInput::Kind::tls_abandoned;
+    connection.is_java = is_abandoned && input.bytes == java_tls_library;
     if (input.kind == ExternalInput::Kind::peer_address)
         connection.host = input.bytes;
     else if (input.kind == ExternalInput::Kind::peer_certificate)
         connection.user = input.bytes;
-    else if (!input.bytes.empty())
+    else if (!is_abandoned && !input.bytes.empty())
         fail(context, connection, input.bytes, BenignCause::none);
-    else if (std::string message = fail(
-                 context, connection,
-                 "began TLS, but never sent a request; let it trust ca.pem or truststore.p12, "
-                 "and connect to a host that the certificate names; a probe must end its "
-                 "TLS session with a close notice",
-                 input.kind == ExternalInput::Kind::tls_abandoned ? BenignCause::shutdown
-                                                                  : BenignCause::possible_probe);
+    else if (std::string message =
+                 fail(context, connection,
+                      "began TLS, but never sent a request; let it trust ca.pem or truststore.p12, "
+                      "and connect to a host that the certificate names; a probe must end its "
+                      "TLS session with a close notice",
+                      is_abandoned ? BenignCause::shutdown : BenignCause::possible_probe);
              !message.empty())
         findings_.notice("tls-abandoned", connection.client_name, std::move(message));
 }
@@ -167,7 +181,7 @@ void SecurityMonitor::on_transport_input(Context const& context, ConnectionSecur
 void SecurityMonitor::on_client_close(Context const& context, ConnectionSecurity const& connection)
 {
     if (connection.is_active)
-        logins_.on_close_by_client(context.origin.client, context.now);
+        logins_.on_close_by_client(context.origin.client, context.now, connection.is_alerting_java);
 }
 
 void SecurityMonitor::admit(Context const& context, ConnectionSecurity& connection,
@@ -181,6 +195,8 @@ void SecurityMonitor::admit(Context const& context, ConnectionSecurity& connecti
     } else {
         request.frame = decode_request(bytes, release);
         request.origin.client_id = request.frame.client_id;
+        if (auto const* const software = std::any_cast<ApiVersionsRequest>(&request.frame.body))
+            connection.is_alerting_java = is_alerting_java(*software);
         if (uses_sasl(request.origin.protocol))
             result = connection.sasl.on_request(request.frame, context.now);
         else

@@ -25,7 +25,9 @@ struct ConnectionSecurity {
     std::string user;
     SaslSession sasl{};
     std::string host{default_client_address};
-    bool is_active{false};  // From its first request until it is closed.
+    bool is_active{false};         // From its first request until it is closed.
+    bool is_java{false};           // Set only for an abandoned TLS handshake.
+    bool is_alerting_java{false};  // A Java client that sends an alert if it rejects a certificate.
 };
 
 class SecurityMonitor {

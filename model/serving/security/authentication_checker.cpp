@@ -35,34 +35,43 @@ static bool is_within_shutdown_time(sim::Instant time, sim::Instant close)
     return time - close <= max_shutdown_time;
 }
 
-void AuthenticationChecker::on_close_by_client(std::uint32_t client, sim::Instant time)
+void AuthenticationChecker::on_close_by_client(std::uint32_t client, sim::Instant time,
+                                               bool is_alerting_java)
 {
     decide_until(time);
     last_closes_[client] = time;
+    if (is_alerting_java)
+        last_alerting_closes_[client] = time;
 }
 
 // True if the client closed an active connection within max_shutdown_time of the failure. A much
 // later close needs no test here, because on_close_by_client() first decides all older failures.
-bool AuthenticationChecker::is_near_close(Failure const& failure) const
+bool AuthenticationChecker::is_near_close(Failure const& failure, Closes const& closes)
 {
-    auto const close = last_closes_.find(failure.client);
-    return close != last_closes_.end() && is_within_shutdown_time(failure.time, close->second);
+    auto const close = closes.find(failure.client);
+    return close != closes.end() && is_within_shutdown_time(failure.time, close->second);
+}
+
+bool AuthenticationChecker::is_ambiguous(Failure const& failure) const
+{
+    return is_near_close(failure, last_closes_) &&
+           !(failure.is_java && is_near_close(failure, last_alerting_closes_));
 }
 
 void AuthenticationChecker::decide_until(sim::Instant time)
 {
     for (; !undecided_.empty() && !is_within_shutdown_time(time, undecided_.front().time);
          undecided_.pop_front())
-        if (!is_near_close(undecided_.front()))
+        if (!is_near_close(undecided_.front(), last_closes_))
             add(failures_, std::move(undecided_.front()));
-        else if (ambiguous_.empty())
+        else if (ambiguous_.empty() && is_ambiguous(undecided_.front()))
             ambiguous_ = undecided_.front().message;
 }
 
 std::string AuthenticationChecker::ambiguous_failure() const
 {
     for (Failure const& failure : undecided_)
-        if (ambiguous_.empty() && is_near_close(failure))
+        if (ambiguous_.empty() && is_ambiguous(failure))
             return failure.message;
     return ambiguous_;
 }
@@ -94,7 +103,7 @@ void AuthenticationChecker::finish(check::Verdicts& verdicts) const
     constexpr LawId invariant = law("authentication-failed");
     Failures all = failures_;
     for (Failure const& failure : undecided_)
-        if (!is_near_close(failure))
+        if (!is_near_close(failure, last_closes_))
             add(all, failure);
     std::vector<Repeated> failures;
     for (auto const& [key, repeated] : all)

@@ -29,11 +29,14 @@ public:
         BenignCause benign_cause{BenignCause::none};
         sim::Instant time;
         std::uint64_t event{0};
+        bool is_java{false};
     };
 
     // A connection counts as active from its first request on.
     void on_first_request(std::uint32_t client) { clients_.insert(client); }
-    void on_close_by_client(std::uint32_t client, sim::Instant time);
+    // `is_alerting_java`: a Java client that would send an alert if it rejected the certificate.
+    // The Java handshakes that end together with its connection are therefore no rejections.
+    void on_close_by_client(std::uint32_t client, sim::Instant time, bool is_alerting_java);
     void on_login(std::uint32_t client, std::string const& client_id, std::string const& user);
     // Returns false if the message is known to be a repetition.
     bool on_failure(Failure failure);
@@ -52,8 +55,10 @@ private:
         std::uint64_t count{0};
     };
     using Failures = std::map<std::pair<BenignCause, std::string>, Repeated>;
+    using Closes = std::map<std::uint32_t, sim::Instant>;
 
-    bool is_near_close(Failure const& failure) const;
+    static bool is_near_close(Failure const& failure, Closes const& closes);
+    bool is_ambiguous(Failure const& failure) const;
     void decide_until(sim::Instant time);
     static bool add(Failures& failures, Failure failure);
 
@@ -62,7 +67,8 @@ private:
     std::string ambiguous_;
     std::set<std::uint32_t> clients_;  // The clients that have sent a request.
     // When each client last closed an active connection.
-    std::map<std::uint32_t, sim::Instant> last_closes_;
+    Closes last_closes_;
+    Closes last_alerting_closes_;
 };
 
 }  // namespace odradek::kafka::serving

@@ -17,6 +17,16 @@ TlsSession::TlsSession(BrokerTls const& tls, std::string const& listener)
     openssl::require(ssl_ != nullptr, "create a TLS session");
     SSL_set_bio(ssl_.get(), openssl::memory_bio().release(), openssl::memory_bio().release());
     SSL_set_accept_state(ssl_.get());
+    SSL_set_tlsext_debug_callback(ssl_.get(), &TlsSession::on_extension);
+    SSL_set_tlsext_debug_arg(ssl_.get(), this);
+}
+
+// Java's TLS library sends signature_algorithms_cert. OpenSSL, which Node.js uses, does not.
+void TlsSession::on_extension(SSL* /*ssl*/, int /*is_from_server*/, int type,
+                              unsigned char const* /*data*/, int /*size*/, void* session)
+{
+    if (type == TLSEXT_TYPE_signature_algorithms_cert)
+        static_cast<TlsSession*>(session)->is_from_java_ = true;
 }
 
 std::string TlsSession::decrypt(std::string_view bytes)

@@ -93,13 +93,14 @@ void ClientStream::fail(std::string problem)
 // reported as a protocol_error without a text.
 void ClientStream::close()
 {
-    if (!std::exchange(is_closed_, true) && tls_ && has_input_ && !has_plaintext_ &&
-        problem_.empty())
-        cluster_.report(id_,
-                        tls_->has_close_notify() || has_unread_output_
-                            ? ExternalInput::Kind::protocol_error
-                            : ExternalInput::Kind::tls_abandoned,
-                        {});
+    if (std::exchange(is_closed_, true) || !tls_ || !has_input_ || has_plaintext_ ||
+        !problem_.empty())
+        return;
+    if (tls_->has_close_notify() || has_unread_output_)
+        cluster_.report(id_, ExternalInput::Kind::protocol_error, {});
+    else
+        cluster_.report(id_, ExternalInput::Kind::tls_abandoned,
+                        tls_->is_from_java() ? kafka::java_tls_library : "");
 }
 
 void ClientStream::write_frame(std::string& output, std::string const& frame)
