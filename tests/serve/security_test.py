@@ -85,6 +85,7 @@ class SecurityCase(unittest.TestCase):
         replay = odradek("replay", server.run_folder(), "--format", "json")
         self.assertEqual(json.loads(replay.stdout)["variants"][0]["runs"][0]["digest"],
                          run["digest"])
+        self.assertEqual(replay.returncode, code)
         return run
 
     def assert_login_failed(self, server, words):

@@ -115,6 +115,16 @@ class Summary(Case):
         self.assertEqual(rows[-1], "VIOLATED")
         self.assertIn(f"{30 - len(rows)} more variants not shown", text)
 
+    def test_a_sweep_prints_its_notices_whole(self) -> None:
+        crash = {"at": "5s", "do": "crash", "target": "broker:1"}
+        topics = {"t": {"assignment": {"0": [1]}}}
+        arguments = scenario({"topics": topics, "timeline": [crash]})
+        (run,) = self.loads(0, "run", *arguments, "--format", "json")["variants"][0]["runs"]
+        (blocked,) = (each for each in run["findings"] if each["kind"] == "blocked-writes")
+        arguments = scenario({"topics": topics, "timeline": [[crash]]})
+        text = self.exits(0, "sweep", *arguments, "--seeds", "1..2").stdout
+        self.assertIn(unwrapped(blocked["what"]), unwrapped(text))
+
     def test_many_workloads_do_not_displace_important_notices(self) -> None:
         producer: dict = {"type": "producer", "topic": "t", "rate": "1/s"}
         rejected = {**producer, "config": {"max.request.size": 1}}
