@@ -16,10 +16,15 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
-# Matches the path prefix that names a file's group. The folders in the pattern's first line are
-# groups of their own, because their C++ names conflict with those in sibling folders.
-GROUP = re.compile(r"model/kafka/(zk|metadata)|tests/model/(kafka/)?[^/]+(?=/)"
-                   r"|sim|(model|tests|tools/cli)/[^/]+(?=/)|.*(?=/)|")
+# Matches the path prefix that names a file's group. The first alternative that matches decides.
+GROUP = re.compile("|".join([
+    # Each of these files belongs to another program.
+    r"(tests/fuzz|tools/bench|tools/cli/app|tools/integrations)/.*",
+    # The C++ names in these folders conflict with those in sibling folders.
+    r"model/kafka/(metadata|zk)|tests/model/(client|kafka/machine|kafka/replica)|tools/cli/real",
+    # These would make the group of their parent need more memory than a compiler may use.
+    r"model/(cluster|serving)|tools/cli/(commands|importer)",
+    r"model|sim|tests/model/kafka|tests/[^/]+(?=/)|tools/cli|.*(?=/)|"]))
 DIAGNOSTIC = re.compile(r"^(?=(?:.+:\d+:\d+: )?error: )", re.MULTILINE)
 LOCATION = re.compile(r"^(.+?)(:\d+:\d+: (?:error|note): )", re.MULTILINE)
 
