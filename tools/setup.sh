@@ -212,7 +212,7 @@ as_root() {
   if [ "$(id -u)" != 0 ]; then
     set -- sudo "$@"
   fi
-  logged "$root/build/install.log" "$@"
+  logged "$root/build/install-$$.log" "$@"
 }
 
 # install_obstacle MANAGER: prints why no package can be installed, or nothing.
@@ -238,8 +238,10 @@ install_packages() {
     apt-get)
       # A foreign source that does not answer is no reason to stop; a package not found is.
       as_root apt-get -q update || say 'some package lists could not be refreshed; continuing'
+      # A CI machine need not survive a power loss, so dpkg does not flush each file there.
       as_root env DEBIAN_FRONTEND=noninteractive apt-get -q install -y --no-install-recommends \
-        -o Dpkg::Use-Pty=0 "$@"
+        -o Dpkg::Use-Pty=0 -o DPkg::Lock::Timeout=600 ${CI:+-o DPkg::Options::=--force-unsafe-io} \
+        "$@"
       ;;
     dnf) as_root dnf -y --quiet install "$@" ;;
     pacman) as_root pacman -Sy --needed --noconfirm "$@" ;;
@@ -421,16 +423,20 @@ compilers() {
   echo "$count"
 }
 
+# with_huge_pages COMMAND...: huge pages for a compiler's heap save at least 4 % of its time.
+with_huge_pages() {
+  GLIBC_TUNABLES="${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1}" "$@"
+}
+
 # build_targets DIR TARGET...: builds ninja targets and shows progress on stderr. Standard input
 # is left for the program.
 build_targets() (
   dir=$1
   shift
-  # Huge pages for the compiler's heap save about 4 %.
-  export GLIBC_TUNABLES="${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1}"
   # A new __pycache__ in tools/ would make the program look out of date as soon as it is built.
   export PYTHONDONTWRITEBYTECODE=1
-  python3 "$root/tools/scripts/build_progress.py" "$dir" "$(compilers "$dir")" "$@" </dev/null
+  with_huge_pages python3 "$root/tools/scripts/build_progress.py" "$dir" "$(compilers "$dir")" \
+    "$@" </dev/null
 )
 
 # configure_release true|false: sets build/release up for the complete program, or for the base

@@ -53,7 +53,8 @@ class Ci(unittest.TestCase):
 
     def test_any_error_of_a_step_fails_the_job(self):
         self.stub("tools/lint", "")
-        for suite in ("slow", "real", "browser", "clients", "applications"):
+        for suite in ("slow", "real", "browser", "clients", "applications", "integrations",
+                      "packages"):
             self.stub("tools/test", f'[ "$1" != {suite} ] || exit 69')
             self.assertIn(f"FAIL  {suite}", self.exits(1, ".ci/run"))
         self.stub("tools/test", '[ -n "$1" ]')
@@ -61,8 +62,19 @@ class Ci(unittest.TestCase):
 
     def test_a_finding_of_the_linter_that_runs_in_the_background_fails_the_job(self):
         self.stub("tools/test", "")
-        self.stub("tools/lint", '[ "$1" != --only ] || { sleep 0.2; echo finding; exit 1; }')
-        self.assertRegex(self.exits(1, ".ci/run"), "finding\nFAIL  tidy")
+        self.stub("tools/lint", '[ "$1" = --only ] || { sleep 0.2; echo finding; exit 1; }')
+        self.assertRegex(self.exits(1, ".ci/run"), "finding\nFAIL  lint")
+        self.stub("tools/lint", "")
+        self.exits(0, ".ci/run")
+
+    def test_each_linter_runs_once(self):
+        self.stub("tools/test", "")
+        self.stub("tools/lint", 'echo "$@" >>selections')
+        self.exits(0, ".ci/run")
+        calls = [line.split() for line in (self.root / "selections").read_text().splitlines()]
+        [excepted] = [names for option, names in calls if option == "--except"]
+        self.assertCountEqual(excepted.split(","), [
+            name for option, names in calls if option == "--only" for name in names.split(",")])
 
     def test_linters_are_selected_by_name(self):
         self.stub("bin/shellcheck", "exit 1")
@@ -70,14 +82,19 @@ class Ci(unittest.TestCase):
         self.exits(1, "tools/lint", "--except", "clang-tidy", ".ci/run")
         self.exits(0, "tools/lint", "--except", "shellcheck", ".ci/run")
         self.exits(0, "tools/lint", "--only", "clang-tidy", ".ci/run")
+        for names in ("ruff,shellcheck", "shellcheck,ruff"):
+            self.exits(1, "tools/lint", "--only", names, ".ci/run")
+            self.exits(0, "tools/lint", "--except", names, ".ci/run")
+        for names in ("", "ruff,", "ruff,shelcheck"):
+            self.assertIn("these names", self.exits(1, "tools/lint", "--only", names, ".ci/run"))
 
     def test_retries_and_skips_are_repeated_before_the_last_line(self):
         self.stub("tools/lint", "[ \"$1\" = --only ] || echo 'SKIP  this'")
         self.stub("tools/test", '[ "$1" != slow ] || echo "SKIP  slow"\n'
                                 '[ "$1" != real ] || echo "RETRY that"; echo "1 passed, 0 failed"')
-        self.assertEqual(self.exits(0, ".ci/run").splitlines()[-5:],
-                         ["SKIP  slow", "SKIP  this", "RETRY that", "RETRY that",
-                          "1 passed, 0 failed"])
+        *repeated, last = self.exits(0, ".ci/run").splitlines()[-5:]
+        self.assertCountEqual(repeated, ["SKIP  slow", "SKIP  this", "RETRY that", "RETRY that"])
+        self.assertEqual(last, "1 passed, 0 failed")
 
     def test_a_broken_program_fails_the_real_suite_even_where_it_may_be_skipped(self):
         self.declare("suite real")
