@@ -409,18 +409,23 @@ large_heap() {
   if [ "${room:-0}" -ge $((6 * $(cores))) ]; then echo true; else echo false; fi
 }
 
-# compilers DIR: how many may run at once: one for each core, as far as there is memory.
-compilers() {
+# job_count GB: how many jobs of that size may run at once: one for each core, if memory allows.
+job_count() {
   count=$(cores)
-  each=1
-  [ ! -f "$1/tools/compile/running.cpp" ] || each=3
-  ! grep -qs ggc-min-heapsize=2500000 "$1/build.ninja" || each=5
   room=$(memory Available)
-  if [ -n "$room" ] && [ "$((room / each))" -lt "$count" ]; then
-    count=$((room / each))
+  if [ -n "$room" ] && [ "$((room / $1))" -lt "$count" ]; then
+    count=$((room / $1))
   fi
   [ "$count" -gt 0 ] || count=1
   echo "$count"
+}
+
+# compilers DIR: how many may run at once.
+compilers() {
+  each=1
+  [ ! -f "$1/tools/compile/running.cpp" ] || each=3
+  ! grep -qs ggc-min-heapsize=2500000 "$1/build.ninja" || each=5
+  job_count "$each"
 }
 
 # with_huge_pages COMMAND...: huge pages for a compiler's heap save at least 4 % of its time.

@@ -44,6 +44,11 @@ class Setup(unittest.TestCase):
             files = {"cpu/cpu.cfs_quota_us": quota, "cpu/cpu.cfs_period_us": "100000"}
             self.assertEqual(self.compilers(files), count)
 
+    def test_large_jobs_run_in_parallel_only_if_all_fit_into_memory(self):
+        for gigabytes, expected in (2, "1"), (5, "1"), (6, "2"), (64, "2"):
+            command = f"memory() {{ echo {gigabytes}; }}; job_count 3"
+            self.assertEqual(self.within_limits({}, command), expected)
+
     def test_a_user_without_root_is_stopped_only_by_a_library_that_the_program_needs(self):
         for program, missing, code, named in (
             ("base", "hdr:mimalloc.h", 0, "libmimalloc-dev"),

@@ -1,4 +1,4 @@
-"""Runs clang-tidy for tools/lint: run_clang_tidy.py BUILD-FOLDER FILE-LIST
+"""Runs clang-tidy for tools/lint: run_clang_tidy.py BUILD-FOLDER FILE-LIST JOBS
 
 Most of its time goes into headers, so neighbouring files are checked as one translation unit. A
 file that does not compile in its group is checked alone.
@@ -18,11 +18,11 @@ from pathlib import Path
 
 # Matches the path prefix that names a file's group. The first alternative that matches decides.
 GROUP = re.compile("|".join([
-    # Each of these files belongs to another program.
+    # The files in these folders belong to different programs, so each is a group.
     r"(tests/fuzz|tools/bench|tools/cli/app|tools/integrations)/.*",
     # The C++ names in these folders conflict with those in sibling folders.
     r"model/kafka/(metadata|zk)|tests/model/(client|kafka/machine|kafka/replica)|tools/cli/real",
-    # These would make the group of their parent need more memory than a compiler may use.
+    # These would make the group of their parent need more than the 3 GB that a job may use.
     r"model/(cluster|serving)|tools/cli/(commands|importer)",
     r"model|sim|tests/model/kafka|tests/[^/]+(?=/)|tools/cli|.*(?=/)|"]))
 DIAGNOSTIC = re.compile(r"^(?=(?:.+:\d+:\d+: )?error: )", re.MULTILINE)
@@ -126,7 +126,7 @@ def main() -> int:
     linter = Linter(Path(sys.argv[1]), Path(sys.argv[2]).read_text().splitlines())
     shutil.rmtree(linter.build / "groups", ignore_errors=True)
     printed: set[str] = set()
-    with ThreadPoolExecutor(os.cpu_count()) as pool:
+    with ThreadPoolExecutor(int(sys.argv[3])) as pool:
         for findings in pool.map(lambda group: linter.check(*group), linter.groups()):
             for finding in findings:
                 if finding.text not in printed:
