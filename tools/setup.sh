@@ -238,10 +238,8 @@ install_packages() {
     apt-get)
       # A foreign source that does not answer is no reason to stop; a package not found is.
       as_root apt-get -q update || say 'some package lists could not be refreshed; continuing'
-      # A CI machine need not survive a power loss, so dpkg does not flush each file there.
       as_root env DEBIAN_FRONTEND=noninteractive apt-get -q install -y --no-install-recommends \
-        -o Dpkg::Use-Pty=0 -o DPkg::Lock::Timeout=600 ${CI:+-o DPkg::Options::=--force-unsafe-io} \
-        "$@"
+        -o Dpkg::Use-Pty=0 -o DPkg::Lock::Timeout=600 "$@"
       ;;
     dnf) as_root dnf -y --quiet install "$@" ;;
     pacman) as_root pacman -Sy --needed --noconfirm "$@" ;;

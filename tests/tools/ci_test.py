@@ -67,6 +67,11 @@ class Ci(unittest.TestCase):
         self.stub("tools/lint", "")
         self.exits(0, ".ci/run")
 
+    def test_a_late_failure_in_the_parallel_sequence_fails_the_job(self):
+        self.stub("tools/lint", "")
+        self.stub("tools/test", '[ "$1" != packages ] || { sleep 0.5; exit 1; }')
+        self.assertIn("FAIL  packages", self.exits(1, ".ci/run"))
+
     def test_each_linter_runs_once(self):
         self.stub("tools/test", "")
         self.stub("tools/lint", 'echo "$@" >>selections')
@@ -92,9 +97,9 @@ class Ci(unittest.TestCase):
         self.stub("tools/lint", "[ \"$1\" = --only ] || echo 'SKIP  this'")
         self.stub("tools/test", '[ "$1" != slow ] || echo "SKIP  slow"\n'
                                 '[ "$1" != real ] || echo "RETRY that"; echo "1 passed, 0 failed"')
-        *repeated, last = self.exits(0, ".ci/run").splitlines()[-5:]
-        self.assertCountEqual(repeated, ["SKIP  slow", "SKIP  this", "RETRY that", "RETRY that"])
-        self.assertEqual(last, "1 passed, 0 failed")
+        self.assertEqual(self.exits(0, ".ci/run").splitlines()[-5:],
+                         ["SKIP  this", "RETRY that", "RETRY that", "SKIP  slow",
+                          "1 passed, 0 failed"])
 
     def test_a_broken_program_fails_the_real_suite_even_where_it_may_be_skipped(self):
         self.declare("suite real")
