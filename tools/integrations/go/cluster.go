@@ -3,6 +3,7 @@
 package odradek
 
 import (
+	"cmp"
 	"crypto/tls"
 	"errors"
 	"fmt"
@@ -34,9 +35,9 @@ type Cluster struct {
 func Start(t testing.TB, options ...Option) *Cluster {
 	t.Helper()
 	c := config{
-		program: getenv("ODRADEK_PROGRAM", "odradek"),
+		program: cmp.Or(os.Getenv("ODRADEK_PROGRAM"), "odradek"),
 		arguments: []string{"serve", "--port=0", fmt.Sprintf("--fixture=%.1000s", t.Name()),
-			"--out=" + getenv("ODRADEK_OUT", "odradek-runs")},
+			"--out=" + cmp.Or(os.Getenv("ODRADEK_OUT"), "odradek-runs")},
 		timeout: time.Minute,
 	}
 	for _, option := range options {
@@ -212,11 +213,4 @@ func (c *Cluster) verdict(t testing.TB, route string, allowed ...string) error {
 		t.Log(result.Test.Message)
 	}
 	return nil
-}
-
-func getenv(name, fallback string) string {
-	if value := os.Getenv(name); value != "" {
-		return value
-	}
-	return fallback
 }

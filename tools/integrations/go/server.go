@@ -53,14 +53,10 @@ func startServer(c config) (*server, error) {
 		s.log.Close()
 		return nil, fmt.Errorf("cannot start %s: %w. %s", c.program, err, remedy)
 	}
-	limit := time.Minute
-	if c.timeout > limit {
-		limit = c.timeout
-	}
 	var line []byte
 	select {
 	case line = <-firstLine:
-	case <-time.After(limit):
+	case <-time.After(max(time.Minute, c.timeout)):
 	}
 	if json.Unmarshal(line, &s.ready) == nil && s.ready.FixtureAPI == fixtureAPI {
 		return s, nil

@@ -2,6 +2,7 @@ package odradek
 
 import (
 	"fmt"
+	"maps"
 	"time"
 )
 
@@ -33,9 +34,7 @@ func (s Step) object() Object {
 	optional("with", s.With, s.With != nil)
 	optional("when", s.When, s.When != nil)
 	optional("id", s.ID, s.ID != "")
-	for key, value := range s.Fields {
-		step[key] = value
-	}
+	maps.Copy(step, s.Fields)
 	return step
 }
 
