@@ -3,7 +3,6 @@ project('odradek', 'cpp',
   license: 'Apache-2.0',
   meson_version: '>=1.0.1',
   default_options: [
-    'cpp_std=c++20',
     'buildtype=release',
     'warning_level=2',  # 3 is -Wpedantic, which dislikes the 128-bit integers we need.
     'b_ndebug=false',
@@ -13,7 +12,21 @@ project('odradek', 'cpp',
 
 cxx = meson.get_compiler('cpp')
 fs = import('fs')
-python = import('python').find_installation()
+
+oldest_compiler = {'gcc': '16', 'clang': '22'}.get(cxx.get_id(), '0')
+libstdcxx = cxx.get_define('_GLIBCXX_RELEASE', prefix: '#include <version>')
+if cxx.version().version_compare('<' + oldest_compiler) or (
+    libstdcxx != '' and libstdcxx.version_compare('<16'))
+  error('Odradek needs GCC 16, or clang 22 with libc++ or the library of GCC 16. Install one,',
+    'and delete this build directory, which uses', cxx.get_id(), cxx.version())
+endif
+
+# The build directory records this path, and outlives a virtual environment.
+python = find_program(run_command(find_program('python3', version: '>=3.15'), '-c',
+  'import os, sys; print(os.path.realpath(sys.executable))', check: true).stdout().strip())
+
+# The Meson of Debian 12 has no such value for `cpp_std`.
+add_project_arguments('-std=c++23', language: 'cpp')
 
 add_project_arguments(
   cxx.get_supported_arguments([

@@ -14,9 +14,11 @@ if not build_tests
 endif
 
 root = meson.project_source_root()
+# tools/test installs requirements.txt in this virtual environment.
+test_python = find_program(root / 'build/venv/bin/python3', python.full_path())
 # Tests spend their time in the model, so they are optimized for build time.
-# With clang 22, doctest names its cases by their lines, which collide in unity builds.
-if cxx.get_id() == 'clang' and cxx.version().version_compare('>=22')
+# With clang, doctest names its cases by their lines, which collide in unity builds.
+if cxx.get_id() == 'clang'
   doctest_dep = declare_dependency(dependencies: doctest_dep,
     compile_args: '-DDOCTEST_COUNTER=__COUNTER__')
 endif
@@ -106,7 +108,7 @@ if allocator_dep.found()
     suite: 'block_cache',
   )
   # mimalloc hides a double free, and the system's allocator aborts. These tests end the import of
-  # invalid files with exceptions, after which g++ 12 can destroy an aggregate twice.
+  # invalid files with exceptions, which destroy partly constructed objects.
   system_malloc = executable('odradek-system-malloc', link_with: main_lib,
     dependencies: code_deps['odradek'], build_by_default: false)
   foreach name, cases : {
@@ -114,7 +116,7 @@ if allocator_dep.found()
     'importer/mutation': [],
     'serve/existing_suite': ['-k', 'refused'],
   }
-    test(name + '_system_malloc', python, args: [files(name + '_test.py'), cases],
+    test(name + '_system_malloc', test_python, args: [files(name + '_test.py'), cases],
       suite: name.split('/')[0],
       kwargs: test_defaults + {'depends': system_malloc,
         'env': test_env + {'ODRADEK_PROGRAM': system_malloc.full_path()}})
@@ -201,16 +203,6 @@ python_depends = {
 # Python tests that need no build.
 script_tests = ['library/subproject', 'links', 'real/agreement', 'tools/ci', 'tools/launcher',
   'tools/lint', 'tools/selection', 'translations']
-# These tests are skipped if neither the first Python on PATH nor the system's has the modules.
-python_modules = {
-  'model/base/record_bytes/independent_reader': 'kafka, lz4.frame, snappy, zstandard',
-  'programs/json_schema': 'jsonschema',
-  'schema': 'jsonschema',
-}
-with_modules = '''for python in python3 /usr/bin/python3; do
-  "$python" -c "import $0" 2>/dev/null && exec "$python" "$1"
-done
-exit 77'''
 # These start real clusters, and belong to `tools/test real`.
 manual_tests = ['real/cleanup', 'real/end_to_end', 'real/virtual_time']
 # These link with the system's compiler and libraries, which a toolchain does not use.
@@ -221,15 +213,14 @@ quick_tests = ['exhibit_sample', 'verdicts/accounts', 'verdicts/identity', 'verd
 quick_defaults = test_defaults + {'depends': odradek_base,
   'env': test_env + {'ODRADEK_PROGRAM': odradek_base.full_path()}}
 foreach name : quick_tests
-  test(name, python, args: files(name + '_test.py'), suite: ['verdicts', 'quick'],
+  test(name, test_python, args: files(name + '_test.py'), suite: ['verdicts', 'quick'],
     kwargs: quick_defaults)
 endforeach
-test('digest_sample', python, args: [files('digest_test.py'), '--sample'], suite: 'quick',
+test('digest_sample', test_python, args: [files('digest_test.py'), '--sample'], suite: 'quick',
   priority: 1, kwargs: quick_defaults)
 # These run hundreds of generated or converted scenarios, so the slow suites have only samples.
 sweep_tests = ['both_modes', 'generated/features', 'generated/generated',
   'verdicts/explore_schedules']
-shell = find_program('sh')
 foreach path : run_command(find, root / 'tests', '.', '-name', 'node_modules', '-prune', '-o',
     '-name', '*_test.py', '-print', check: true).stdout().strip().split('\n')
   name = path.substring(2, -8)
@@ -237,9 +228,8 @@ foreach path : run_command(find, root / 'tests', '.', '-name', 'node_modules', '
     continue
   endif
   starts_kafka = name == 'tools/real_kafka'
-  test(name, name in python_modules ? shell : python,
-    args: [name in python_modules ? ['-c', with_modules, python_modules[name]] : [],
-      root / 'tests' / path.substring(2)],
+  test(name, test_python,
+    args: root / 'tests' / path.substring(2),
     depends: name in script_tests ? [] : [odradek, test_backends, python_depends.get(name, [])],
     suite: [starts_kafka ? 'java' : name.split('/')[0], name in sweep_tests ? 'sweeps' : []],
     is_parallel: not starts_kafka,
@@ -249,7 +239,7 @@ foreach path : run_command(find, root / 'tests', '.', '-name', 'node_modules', '
   )
 endforeach
 
-test('version', python, args: [files('../tools/scripts/copy_version.py'), '--check'])
+test('version', test_python, args: [files('../tools/scripts/copy_version.py'), '--check'])
 
 foreach name, args : {
   'generated/features': [files('generated/generated_test.py'), '--features', '--seeds=1..60'],
@@ -260,6 +250,6 @@ foreach name, args : {
   'verdicts/explore_sample': [files('verdicts/explore_schedules_test.py'),
     '--clusters=329..329', '--faults=2', '--schedules=60'],
 }
-  test(name, python, args: args, depends: odradek,
+  test(name, test_python, args: args, depends: odradek,
     suite: [fs.name(name), name in sweep_tests ? 'sweeps' : []], kwargs: test_defaults)
 endforeach

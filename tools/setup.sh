@@ -5,11 +5,10 @@
 : "${root:?}"
 
 # One row per piece the build needs: who needs it, how to see that it is there (cmd = a command,
-# hdr = a header, py = a Python module), and its package for apt, dnf, pacman, apk, zypper, brew.
+# hdr = a header, llvm = a current LLVM tool), and its package for apt, dnf, pacman, apk, zypper, brew.
 # `-` means that the system, or another row, brings it. `base` is the base program, and `run` the
 # complete one. A `?` marks a library that the program can do without.
 pieces='
-base  cmd:c++                    g++                 gcc-c++             gcc             g++           gcc-c++                -
 base  cmd:meson                  meson               meson               meson           meson         meson                  meson
 base  cmd:ninja                  ninja-build         ninja-build         ninja           samurai       ninja                  ninja
 base  cmd:pkg-config             pkg-config          pkgconf-pkg-config  pkgconf         pkgconf       pkgconf-pkg-config     pkgconf
@@ -37,27 +36,16 @@ run?  hdr:seccomp.h              libseccomp-dev      libseccomp-devel    libsecc
 run?  hdr:editline/readline.h    libedit-dev         libedit-devel       libedit         libedit-dev   libedit-devel          -
 test  hdr:doctest/doctest.h      doctest-dev         doctest-devel       doctest         doctest-dev   doctest-devel          doctest
 test  hdr:rapidcheck.h           librapidcheck-dev   rapidcheck-devel    rapidcheck      rapidcheck-dev -                     -
-test  py:jsonschema              python3-jsonschema  python3-jsonschema  python-jsonschema py3-jsonschema python3-jsonschema  -
 test  hdr:lmdb.h                 liblmdb-dev         lmdb-devel          lmdb            lmdb-dev      lmdb-devel             lmdb
-test  py:kafka                   python3-kafka       -                   python-kafka-python -           python3-kafka-python   -
-test  py:snappy                  python3-snappy      python3-snappy      python-python-snappy - python3-python-snappy  -
-test  py:lz4.frame               python3-lz4         python3-lz4         python-lz4      py3-lz4       python3-lz4            -
-test  py:zstandard               python3-zstandard   python3-zstandard   python-zstandard py3-zstandard python3-zstandard     -
-test  py:yaml                    python3-yaml        python3-pyyaml      python-yaml     py3-yaml      python3-PyYAML         -
 test  cmd:openssl                openssl             openssl             openssl         openssl       openssl                openssl
 test  cmd:curl                   curl                curl                curl            curl          curl                   curl
 test  cmd:jq                     jq                  jq                  jq              jq            jq                     jq
 test  cmd:parallel               parallel            parallel            parallel        parallel      gnu_parallel           parallel
 test  cmd:xz                     xz-utils            xz                  xz              xz            xz                     xz
 dev   cmd:mold                   mold                -                   mold            -             -                      -
-lint  cmd:clang-tidy             clang-tidy          clang-tools-extra   clang           clang-extra-tools clang-tools          llvm
-lint  cmd:clang-format           clang-format        clang-tools-extra   clang           clang-extra-tools clang-tools          clang-format
+lint  llvm:clang-tidy            clang-tidy-22       clang-tools-extra   clang           clang-extra-tools clang-tools          llvm
+lint  llvm:clang-format          clang-format-22     clang-tools-extra   clang           clang-extra-tools clang-tools          clang-format
 lint  cmd:shellcheck             shellcheck          ShellCheck          shellcheck      shellcheck    ShellCheck             shellcheck
-lint  cmd:mypy                   mypy                python3-mypy        mypy            py3-mypy      python3-mypy           mypy
-java  cmd:javac                  default-jdk-headless java-17-openjdk-devel jdk-openjdk openjdk17     java-17-openjdk-devel  openjdk
-maven cmd:mvn                    maven               maven               maven           maven         maven                  maven
-pip   cmd:pip3                   python3-pip         python3-pip         python-pip      py3-pip       python3-pip            -
-go    cmd:go                     golang-go           golang              go              go            go                     go
 openssl cmd:openssl              openssl             openssl             openssl         openssl       openssl                openssl
 kcat  cmd:kcat                   kcat                kcat                -               kcat          -                      kcat
 curl  cmd:curl                   curl                curl                curl            curl          curl                   curl
@@ -65,25 +53,18 @@ postgresql server:postgres       postgresql          postgresql-server   postgre
 redis server:redis-server        redis-server        redis               redis           redis         redis                  redis
 mariadb server:mariadbd          mariadb-server      mariadb-server      mariadb         mariadb       mariadb                mariadb
 ci    cmd:fish                   fish                fish                fish            fish          fish                   fish
-ci    system-py:yaml             python3-yaml        python3-pyyaml      python-yaml     py3-yaml      python3-PyYAML         -
 grid  cmd:sbatch                 slurm-wlm           -                   -               -             -                      -
-page  cmd:node               nodejs              nodejs              nodejs          nodejs        nodejs                 node
-page  cmd:npm                npm                 npm                 npm             npm           npm                    -
 browser cmd:chromium         chromium            chromium            chromium        chromium      chromium               -
-clang cmd:clang++                clang               clang               clang           clang         clang                  -
-sanitizers runtime:address       libclang-rt-dev     compiler-rt         compiler-rt     compiler-rt   -                      -
-coverage counts:clang++          libclang-rt-dev     compiler-rt         compiler-rt     compiler-rt   -                      -
-coverage cmd:llvm-cov            llvm                llvm                llvm            llvm          llvm                   -
-optimize cmd:clang++-19          clang-19            -                   -               -             -                      -
-optimize cmd:ld.lld-19           lld-19              -                   -               -             -                      -
-optimize cmd:llvm-profdata-19    llvm-19             -                   -               -             -                      -
-optimize counts:clang++-19       libclang-rt-19-dev  -                   -               -             -                      -
+clang llvm:clang++               clang-22            clang               clang           clang         clang                  -
+sanitizers runtime:address       libclang-rt-22-dev  compiler-rt         compiler-rt     compiler-rt   -                      -
+profile counts:clang++           libclang-rt-22-dev  compiler-rt         compiler-rt     compiler-rt   -                      -
+profile llvm:llvm-profdata       llvm-22             llvm                llvm            llvm          llvm                   -
+optimize llvm:ld.lld             lld-22              lld                 lld             lld           lld                    -
 bundle cmd:patchelf              patchelf            patchelf            patchelf        patchelf      patchelf               -
 package cmd:dpkg-shlibdeps       dpkg-dev            -                   -               -             -                      -
 toolchain cmd:cmake              cmake               -                   -               -             -                      -
 toolchain cmd:dpkg-source        dpkg-dev            -                   -               -             -                      -
 toolchain cmd:patchelf           patchelf            -                   -               -             -                      -
-toolchain cmd:pip3               python3-pip         -                   -               -             -                      -
 toolchain-aarch64 cmd:qemu-aarch64 qemu-user         -                   -               -             -                      -
 toolchain-libc++ file:/usr/share/unicode/Scripts.txt unicode-data -      -               -             -                      -
 toolchain-libc++ system-py:six   python3-six         -                   -               -             -                      -
@@ -91,21 +72,33 @@ arm64 cmd:qemu-system-aarch64    qemu-system-arm     -                   -      
 arm64 cmd:cpio                   cpio                -                   -               -             -                      -
 package-test cmd:skopeo          skopeo              -                   -               -             -                      -
 package-test cmd:umoci           umoci               -                   -               -             -                      -
-venv  py:ensurepip               python3-venv        python3             python          python3       python3                python
 package-test cmd:git             git                 -                   -               -             -                      -
 package-test cmd:groff           groff-base          -                   -               -             -                      -
 package-test hdr:lmdb.h          liblmdb-dev         -                   -               -             -                      -
 package-test cmd:shellcheck      shellcheck          -                   -               -             -                      -
-package-test system-py:yaml      python3-yaml        -                   -               -             -                      -
 chroot cmd:runc                  runc                -                   -               -             -                      -
 chroot cmd:debootstrap           debootstrap         -                   -               -             -                      -
-cpython system-py:test.test_socket libpython3.11-testsuite -        -               -             -                      -
 cpython cmd:ip                   iproute2            iproute             iproute2        iproute2      iproute2               -
 bench hdr:benchmark/benchmark.h  libbenchmark-dev    google-benchmark-devel benchmark    benchmark-dev benchmark-devel        google-benchmark
 '
 
-meson_floor=1.0.1
+# The compilers and runtimes, which these scripts check but do not install: the command, its oldest
+# supported version, and its name.
+requirements='
+g++     16    GCC
+clang++ 22    clang
+python3 3.15  Python
+javac   25    Java
+mvn     3.10  Maven
+go      1.27  Go
+node    26    Node.js
+meson   1.0.1 Meson
+'
+
 cgroup=/sys/fs/cgroup
+venv=$root/build/venv
+# Debian's commands without a version number belong to an older LLVM.
+PATH=/usr/lib/llvm-22/bin:$PATH
 
 # Homebrew's folder is not on the compiler's search path.
 if [ "$(uname -s)" = Darwin ] && brew_prefix=$(brew --prefix 2>/dev/null); then
@@ -122,11 +115,68 @@ die() {
   exit 1
 }
 
-# is_there cmd:meson | hdr:fmt/format.h | pkg:NAME | py:jsonschema | runtime:address | counts:clang++
+# version_of COMMAND: its version, or nothing. `c++` is the compiler that CXX names.
+version_of() {
+  # Unquoted on purpose: CXX may be "ccache g++".
+  # shellcheck disable=SC2086
+  case $1 in
+    c++) ${CXX:-c++} -dumpversion ;;
+    javac) "${JAVA_HOME:+$JAVA_HOME/bin/}javac" --version ;;
+    go) go version ;;
+    *) "$1" --version ;;
+  esac 2>/dev/null </dev/null | grep -oE '[0-9]+(\.[0-9]+)*' | head -n 1
+}
+
+# shortfall COMMAND [ROW]: prints how it misses its row of `requirements`, or nothing.
+shortfall() {
+  found=$(version_of "$1")
+  program=$1
+  [ "$1" != c++ ] || program=${CXX:-c++}
+  echo "$requirements" | while read -r command oldest name; do
+    [ "$command" = "${2:-$1}" ] || continue
+    if [ -z "$found" ]; then
+      echo "$name $oldest or newer is needed, but $program was not found"
+    elif ! printf '%s\n' "$oldest" "$found" | sort -c -t. -k1,1n -k2,2n -k3,3n 2>/dev/null; then
+      echo "$name $oldest or newer is needed, but $program is version $found"
+    fi
+  done
+}
+
+# has_current COMMAND...: whether all meet `requirements`. Otherwise, sets `problem`.
+has_current() {
+  for command; do
+    row=$command
+    if [ "$command" = c++ ]; then
+      case $(${CXX:-c++} --version 2>/dev/null) in *clang*) row=clang++ ;; *) row=g++ ;; esac
+    fi
+    problem=$(shortfall "$command" "$row")
+    [ -z "$problem" ] || return 1
+  done
+}
+
+# require COMMAND...: stops unless all meet `requirements`.
+require() {
+  has_current "$@" ||
+    die "$problem; install it, and put it first on PATH (see tools/manual/install.md#requirements)"
+}
+
+# gcc_for_clang: the option with which clang takes the standard library of our GCC. By itself, it
+# would take that of the distribution.
+gcc_for_clang() {
+  echo "--gcc-install-dir=$(dirname "$(g++ -print-libgcc-file-name)")"
+}
+
+# use_clang: makes clang the compiler of new build directories.
+use_clang() {
+  CXX="clang++ $(gcc_for_clang)"
+  LDFLAGS="${LDFLAGS:-} -Wl,-rpath,$(dirname "$(realpath "$(g++ -print-file-name=libstdc++.so)")")"
+  export CXX LDFLAGS
+}
+
+# is_there cmd:meson | hdr:fmt/format.h | pkg:NAME | llvm:ld.lld | runtime:address | counts:clang++
 is_there() {
   case $1 in
-    cmd:c++) command -v "${CXX:-c++}" >/dev/null 2>&1 || [ -n "${CXX:-}" ] ;;
-    cmd:javac) command -v javac >/dev/null 2>&1 || [ -x "${JAVA_HOME:-/none}/bin/javac" ] ;;
+    llvm:*) [ -z "$(shortfall "${1#llvm:}" clang++)" ] ;;
     cmd:chromium) browser >/dev/null ;;
     cmd:*) command -v "${1#cmd:}" >/dev/null 2>&1 ;;
     pkg:*) pkg-config --exists "${1#pkg:}" 2>/dev/null ;;
@@ -138,7 +188,7 @@ is_there() {
     hdr:*)
       # Unquoted on purpose: CXX may be "ccache g++".
       # shellcheck disable=SC2086
-      printf '#include <%s>\n' "${1#hdr:}" | ${CXX:-c++} -std=c++20 -E -x c++ - >/dev/null 2>&1
+      printf '#include <%s>\n' "${1#hdr:}" | ${CXX:-c++} -std=c++23 -E -x c++ - >/dev/null 2>&1
       ;;
     runtime:*)
       echo 'int main() {}' |
@@ -148,11 +198,6 @@ is_there() {
       echo 'int main() {}' | "${1#counts:}" -fprofile-generate -x c++ - -o /dev/null >/dev/null 2>&1
       ;;
     system-py:*) /usr/bin/python3 -c "import ${1#system-py:}" >/dev/null 2>&1 ;;
-    py:*)
-      # Meson runs under the system's Python, which need not be the first on PATH.
-      /usr/bin/python3 -c "import ${1#py:}" >/dev/null 2>&1 ||
-        python3 -c "import ${1#py:}" >/dev/null 2>&1
-      ;;
   esac
 }
 
@@ -253,9 +298,10 @@ install_packages() {
 # meson looks for what there is, and downloads the libraries that have a subprojects/*.wrap.
 # ODRADEK_INSTALL=unattended fails instead of asking for a password.
 need() {
+  case " $* " in *' run '*) set -- base "$@" ;; esac
+  case " $* " in *' base '*) require c++ python3 ;; esac
   [ "${ODRADEK_INSTALL:-yes}" = no ] && return
   manager=$(package_manager)
-  case " $* " in *' run '*) set -- base "$@" ;; esac
   packages=$(missing_packages "$manager" "$@")
   optional=$(for who; do missing_packages "$manager" "$who?"; done)
   obstacle=
@@ -269,21 +315,20 @@ need() {
     install_packages "$manager" $packages || die "$manager could not install all of:$packages"
   fi
   [ -z "$optional" ] || say "continuing without these optional libraries:$optional"
-  command -v meson >/dev/null 2>&1 || return 0  # Nobody who needs it has asked.
-  have=$(meson --version)
-  oldest=$(printf '%s\n%s\n' "$meson_floor" "$have" | sort -t. -k1,1n -k2,2n -k3,3n | head -n 1)
-  [ "$oldest" = "$meson_floor" ] ||
-    die "meson $have is too old, $meson_floor is needed; try: pipx install meson"
+  case " $* " in *' base '*) require meson ;; esac
+  case " $* " in *' test '*) need_venv "$venv" "$root/tests/requirements.txt" ;; esac
 }
 
 # need_venv DIR REQUIREMENTS: a virtual environment with the Python packages that the file pins.
 need_venv() {
-  ! { [ -x "$1/bin/python3" ] && cmp -s "$2" "$1/requirements.txt"; } || return 0
-  need venv
+  installed="$(cat "$2")
+# Python $(version_of python3)"
+  [ ! -x "$1/bin/python3" ] || [ "$installed" != "$(cat "$1/requirements.txt" 2>/dev/null)" ] ||
+    return 0
   say "installing ${2#"$root"/} with pip"
   { python3 -m venv --clear "$1" && logged "$1.log" "$1/bin/python3" -m pip install -q -r "$2"; } ||
     die "pip could not install $2"
-  cp "$2" "$1/requirements.txt"
+  echo "$installed" >"$1/requirements.txt"
 }
 
 # Whether this machine can create the toolchains of tools/toolchain.
@@ -317,7 +362,7 @@ need_kafka() {
     case $word in --real=*) kafka=${word#--real=} ;; esac
     before=$word
   done
-  if [ -d "$kafka" ]; then need java; else need java maven; fi
+  if [ -d "$kafka" ]; then require javac; else require javac mvn; fi
 }
 
 # skip_suite NAME REASON: reports a suite that this machine cannot run. Succeeds only in CI, and only
@@ -328,24 +373,6 @@ skip_suite() {
   grep -qxF "suite $1" "$root/.ci/allowed-skips" && return
   echo "FAIL  suite $1  is not declared in .ci/allowed-skips"
   return 1
-}
-
-# has_node: whether Node.js 20.19 or newer is there, after an attempt to install it.
-has_node() {
-  (need page) && is_there cmd:npm &&
-    node -e 'const [a, b] = process.versions.node.split("."); process.exit(+(a * 100 + +b < 2019))'
-}
-
-# has_go: whether Go can build tests/clients/go, after an attempt to install it. Go 1.21 and newer
-# download the toolchain that go.mod names, unless GOTOOLCHAIN forbids it. Debian 12 has only 1.19.
-has_go() {
-  (need go) && is_there cmd:go && [ -n "$(go env GOTOOLCHAIN)" ] &&
-    (cd "$root/tests/clients/go" && go list -m >/dev/null)
-}
-
-# has_java: whether a JDK and Maven are there, after an attempt to install them.
-has_java() {
-  (need java maven) && is_there cmd:javac && is_there cmd:mvn
 }
 
 # need_page: the packages with which the page of reports is built and tested, as its lock file names

@@ -61,7 +61,9 @@ class Guide(InFolder):
     def test_it_documents_each_field_and_method(self):
         header = (launcher.ROOT / "tools/library/odradek/view.h").read_text()
         names = [name for name in vars(_view.View) if not name.startswith("_")]
-        for kind in filter(dataclasses.is_dataclass, vars(_view).values()):
+        for kind in vars(_view).values():
+            if not (isinstance(kind, type) and dataclasses.is_dataclass(kind)):
+                continue
             fields = [field.name for field in dataclasses.fields(kind)]
             struct = re.findall(rf"struct {kind.__name__} {{\n(.*?)\n\n", header, re.S)[0]
             self.assertEqual(re.findall(r"(?m)^ +[^/ ].*? (\w+)(?:{.*})?;", struct), fields)

@@ -13,6 +13,7 @@ import unittest
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 PROJECT = """\
+# The library is compiled as C++23, whatever standard its parent chooses.
 project('shop', 'cpp', default_options: ['cpp_std=c++20', 'buildtype=debug'])
 test('cluster', executable('cluster_test', 'cluster_test.cpp', dependencies: dependency('odradek')))
 """

@@ -234,7 +234,8 @@ def read_batches(data):
              "base_timestamp max_timestamp producer_id producer_epoch base_sequence count").split()
     batches = []
     while len(data) >= 61 and (end := 12 + int.from_bytes(data[8:12], "big")) <= len(data):
-        batch = dict(zip(names, struct.unpack(">qiibIhiqqqhii", data[:61])), records=[])
+        batch = dict(zip(names, struct.unpack(">qiibIhiqqqhii", data[:61])))
+        batch["records"] = []
         assert batch.pop("crc") == crc32c(data[21:end])
         body, data = data[61:end], data[end:]
         stream = io.BytesIO(gzip.decompress(body) if batch["attributes"] & 7 else body)

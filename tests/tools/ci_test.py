@@ -32,8 +32,10 @@ class Ci(unittest.TestCase):
                      "tests/real/hard_generator.py", "tests/real/kinds_generator.py",
                      "tests/real/harm_generator.py", "tests/real/harm_figures.py"):
             shutil.copy(ROOT / name, self.root / name)
-        for name in ("node", "npm", "chromium", "javac"):
+        for name in ("npm", "chromium"):
             self.stub(f"bin/{name}", "")
+        for name in ("node", "javac", "mvn"):
+            self.stub(f"bin/{name}", "echo 99")
         self.stub("tools/odradek", "")
         self.declare()
 
@@ -133,8 +135,8 @@ class Ci(unittest.TestCase):
     def test_the_clients_suite_needs_a_recent_go_only_for_go_clients(self):
         for name in ("tests/clients", "tests/serve", "model"):
             (self.root / name).symlink_to(ROOT / name)
-        self.stub("bin/go", "")  # Like Go 1.19, it prints nothing for `go env GOTOOLCHAIN`.
-        self.assertIn("Go 1.26", self.exits(69, "tools/test", "clients", "sarama", ci=""))
+        self.stub("bin/go", "echo go version go1.19.8 linux/amd64")
+        self.assertIn("Go 1.27", self.exits(69, "tools/test", "clients", "sarama", ci=""))
         self.assertIn("not declared", self.exits(1, "tools/test", "clients", "sarama"))
         self.declare("suite clients")
         self.exits(0, "tools/test", "clients", "sarama")

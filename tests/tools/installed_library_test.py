@@ -60,11 +60,11 @@ with tempfile.TemporaryDirectory() as folder:
         file.write(source)
     compiler = shlex.split(os.environ.get("CXX", "c++"))
     program = os.path.join(folder, "cluster_test")
-    run(*compiler, "-std=c++20", test, "-o", program, *shlex.split(flags))
+    run(*compiler, "-std=c++23", test, "-o", program, *shlex.split(flags))
     print(run(program, cwd=folder))
 
     def compile_command(name):
-        return [*compiler, "-std=c++20", f"{name}.cpp", "-o", name, *shlex.split(flags)]
+        return [*compiler, "-std=c++23", f"{name}.cpp", "-o", name, *shlex.split(flags)]
 
     examples = Path(shutil.copytree(ROOT / "tools/integrations/examples/properties",
                                     Path(folder, "properties")))

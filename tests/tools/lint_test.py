@@ -52,7 +52,6 @@ class Lint(unittest.TestCase):
         done = self.lint("script", '#!/bin/sh\nfile=$1\nrm "$file"\n')
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
-    @unittest.skipUnless(shutil.which("mypy"), "mypy is not installed")
     def test_types_of_python_are_checked_in_every_function(self):
         self.finds("incompatible type", "script.py",
                    'def half(number: int):\n    return number / 2\n\n\n'

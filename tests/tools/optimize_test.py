@@ -11,6 +11,7 @@ from harness import PROGRAM, ROOT
 
 # The "built" program runs a short scenario, with a duration that depends on the build.
 SETUP = r"""
+require() { :; }
 configure() { duration=${duration:+$SECOND_DURATION}; : "${duration:=1s}"; }
 build_targets() {
   mkdir -p "$1/tools"

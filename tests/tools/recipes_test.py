@@ -9,15 +9,12 @@ import shutil
 import signal
 import socket
 import subprocess
+import sys
 import tempfile
 import unittest
 
+import yaml
 from harness import HERE, PROGRAM, ROOT, main
-
-try:
-    import yaml
-except ImportError:
-    yaml = None
 
 RECIPES = os.path.join(ROOT, "tools", "recipes")
 SWEEP = [os.path.join(HERE, "lossy.json"), "--seeds", "1..12", "--keep-going"]
@@ -145,12 +142,13 @@ class Recipes(unittest.TestCase):
                           if "=> /" in line and "odradek-bundle" not in line and
                           not any(f"lib{name}.so" in line for name in ("c", "m", "dl", "rt"))], [])
 
-    @unittest.skipUnless(yaml, "there is no yaml for this Python")
     def test_jobs_of_kubernetes(self):
         """By a kubectl that runs them here."""
         for name in ("bin", "jobs", "results"):
             os.mkdir(self.path(name))
-        os.symlink(os.path.join(HERE, "jobs_here.py"), self.path("bin", "kubectl"))
+        with open(self.path("bin", "kubectl"), "w", encoding="utf-8") as kubectl:
+            kubectl.write(f'#!/bin/sh\nexec "{sys.executable}" "{HERE}/jobs_here.py" "$@"\n')
+        os.chmod(kubectl.name, 0o755)
         os.symlink(PROGRAM, self.path("bin", "odradek"))
         self.environment.update(PATH=self.path("bin") + ":" + self.environment["PATH"],
                                 JOBS=self.path("jobs"), RESULTS=self.path("results"),
@@ -162,7 +160,6 @@ class Recipes(unittest.TestCase):
         self.is_that_of_one_machine(done, "results/nightly/all")
         self.assertEqual(self.run_here(recipe, "3", "Night ly", *SWEEP).returncode, 64)
 
-    @unittest.skipUnless(yaml, "there is no yaml for this Python")
     def test_what_ci_is_told_to_run(self):
         """The commands that the files hold, with fewer seeds and where this test has its files."""
         os.makedirs(self.path("odradek", "bin"))

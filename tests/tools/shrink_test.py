@@ -67,7 +67,7 @@ class Shrunk(Case):
         if not shutil.which(compiler[0]):
             self.skipTest("there is no compiler")
         done = subprocess.run(
-            [*compiler, "-std=c++20", "-fsyntax-only", "-Itools/library", self.test],
+            [*compiler, "-std=c++23", "-fsyntax-only", "-Itools/library", self.test],
             cwd=ROOT, capture_output=True, text=True, check=False,
         )
         self.assertEqual(done.returncode, 0, done.stderr)

@@ -32,7 +32,7 @@ class PluginCase(Case):
         text = (ROOT / source).read_text()
         self.assertEqual(text.count(correct), 1, correct)
         library = self.folder / "bug.so"
-        subprocess.run([*shlex.split(os.environ.get("CXX", "c++")), "-std=c++17", "-shared",
+        subprocess.run([*shlex.split(os.environ.get("CXX", "c++")), "-std=c++23", "-shared",
                         "-fPIC", "-I", ROOT, "-x", "c++", "-", "-o", library,
                         *(["-llmdb"] if source == LMDB_SOURCE else [])],
                        input=text.replace(correct, wrong), text=True, check=True)

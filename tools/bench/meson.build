@@ -28,9 +28,9 @@ if benchmark_dep.found()
   if ns3_dep.found()
     executable('ns3_phold',
       'ns3_phold.cpp',
-      cpp_args: '-w',
+      cpp_args: ['-w', '-std=c++17'],
       dependencies: ns3_dep,
-      override_options: ['cpp_std=c++17', 'optimization=3'],
+      override_options: ['optimization=3'],
       build_by_default: false,
     )
   endif

@@ -1,4 +1,4 @@
-"""Runs clang-tidy for tools/lint: run_clang_tidy.py BUILD-FOLDER FILE-LIST JOBS
+"""Runs clang-tidy for tools/lint: run_clang_tidy.py BUILD-FOLDER FILE-LIST JOBS [FLAG...]
 
 Most of its time goes into headers, so neighbouring files are checked as one translation unit. A
 file that does not compile in its group is checked alone.
@@ -75,11 +75,12 @@ class Finding:
 class Linter:
     build: Path
     files: list[str]
+    extra_flags: list[str]
 
     def run(self, unit: str, members: list[str]) -> list[Finding]:
         wanted = set(self.files) & set().union(*map(visible_files, members))
         flags = ["-Wno-unknown-warning-option", f"-I{Path.cwd()}", f"-I{self.build}"]
-        flags += optional_library_flags(self.build)
+        flags += optional_library_flags(self.build) + self.extra_flags
         if members[0].startswith("tests/") and (len(members) > 1 or unit.endswith(".h")):
             flags.append("-includedoctest/doctest.h")  # Headers of the tests rely on it.
         done = subprocess.run(
@@ -123,7 +124,7 @@ class Linter:
 
 
 def main() -> int:
-    linter = Linter(Path(sys.argv[1]), Path(sys.argv[2]).read_text().splitlines())
+    linter = Linter(Path(sys.argv[1]), Path(sys.argv[2]).read_text().splitlines(), sys.argv[4:])
     shutil.rmtree(linter.build / "groups", ignore_errors=True)
     printed: set[str] = set()
     with ThreadPoolExecutor(int(sys.argv[3])) as pool:

@@ -1,5 +1,6 @@
 # Builds the C++ examples against an installed Odradek. Run them in this folder.
-project('properties', 'cpp', default_options: ['cpp_std=c++20'])
+project('properties', 'cpp')
+add_project_arguments('-std=c++23', language: 'cpp')
 odradek = dependency('odradek')
 rapidcheck = meson.get_compiler('cpp').find_library('rapidcheck')
 executable('faults_test', 'faults_test.cpp', dependencies: odradek)

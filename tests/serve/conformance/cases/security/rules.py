@@ -132,7 +132,7 @@ def case_invalid_and_denied(probe):
     """The order of validation and authorization."""
     user, = probe.users([])
     name = probe.name("t")
-    for api, fields in (
+    requests: tuple[tuple[str, dict], ...] = (
         ("CreateTopics", {"topics": [{"name": one} for one in (name, name, "a b")]}),
         ("CreateTopics", {"topics": [{"name": "__cluster_metadata"}]}),
         ("CreatePartitions", {"timeout_ms": 60_000, "topics": [{"name": name}] * 2}),
@@ -149,7 +149,8 @@ def case_invalid_and_denied(probe):
         *((api, {"resources": [{"resource_type": kind, "resource_name": one}]})
           for api in ("AlterConfigs", "IncrementalAlterConfigs")
           for kind, one in ((4, ""), (4, "2"), (8, "1"), (16, name), (99, name))),
-    ):
+    )
+    for api, fields in requests:
         user.check("no ACL", 1, api, fields.pop("version", None), **fields)
     probe.record("invalid name", user.call(1, "Metadata", topics=[{"name": "a b"}])["topics"])
     user.connection(1).send("Produce", 12, **produce((name, None), record_batch([b"v"]), acks=0))
