@@ -196,7 +196,7 @@ private:
     }
 
     template <class Part, class Field>
-    void add_field(ScenarioPart<Part> const& part, std::string const& name, Field Part::*member,
+    void add_field(ScenarioPart<Part> const& part, std::string const& name, Field Part::* member,
                    bool is_deliberate = false)
     {
         Part const* const found = part.find(scenario_);

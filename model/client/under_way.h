@@ -131,10 +131,7 @@ private:
 
     // A request that another component sends has a fixed cookie and no state.
     template <class Asked>
-    static constexpr bool is_fixed = requires
-    {
-        Asked::cookie;
-    };
+    static constexpr bool is_fixed = requires { Asked::cookie; };
 
     template <class Asked>
     std::uint64_t add(Asked asked)

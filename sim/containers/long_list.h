@@ -46,7 +46,7 @@ public:
     operator std::vector<T>() const { return {begin(), end()}; }
     // Builds a list of each item's single blob, sharing the existing packs without unpacking them.
     template <class Item>
-    static LongList blobs_of(LongList<Item> const& items, T Item::*blob)
+    static LongList blobs_of(LongList<Item> const& items, T Item::* blob)
     {
         LongList list;
         if (items.older_)

@@ -81,7 +81,7 @@ struct MachineOf {
     using Type = NoMachine;
 };
 template <class Model>
-requires requires { typename Model::Machine; }
+    requires requires { typename Model::Machine; }
 struct MachineOf<Model> {
     using Type = typename Model::Machine;
 };

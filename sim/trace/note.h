@@ -71,10 +71,8 @@ public:
 std::shared_ptr<Who const> const& nobody_known();
 
 template <class Fact>
-concept HasWords = requires(Fact const& fact, Who const& node_names)
-{
-    words_of(fact, node_names);
-};
+concept HasWords =
+    requires(Fact const& fact, Who const& node_names) { words_of(fact, node_names); };
 
 // FNV-1a of the type's name.
 template <class Type>

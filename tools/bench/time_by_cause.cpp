@@ -94,8 +94,9 @@ Cause cause_of_last_event(kafka::Cluster const& cluster)
 bool is_fault_in_force(kafka::Cluster const& cluster)
 {
     return cluster.now() < sim::Instant{} + cluster.scenario().run.duration &&
-           std::any_of(cluster.deeds().begin(), cluster.deeds().end(),
-                       [](kafka::Deed const& deed) { return deed.action.lasts && !deed.undone; });
+           std::any_of(
+               cluster.deeds().begin(), cluster.deeds().end(),
+               [](kafka::Deed const& deed) { return deed.action.lasts && !deed.undone; });
 }
 
 std::vector<EventClass> classify_events(SharedScenario const& scenario, std::uint64_t seed)

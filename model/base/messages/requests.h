@@ -48,10 +48,7 @@ struct Requests {
 
 private:
     template <class Entry>
-    static constexpr bool is_list = requires
-    {
-        Entry::has(0);
-    };
+    static constexpr bool is_list = requires { Entry::has(0); };
 
     template <class Entry>
     static bool matches(Message const& message)

@@ -188,9 +188,8 @@ private:
         for (RecordSet const* const records :
              {&group_->received, &group_->work.processed(), &group_->work.repeated(), &unfinished_})
             records->stored(stored.client)
-                .for_each(0, stored.end.value, [&](std::int64_t from, std::int64_t to) {
-                    bounds.insert({from, to});
-                });
+                .for_each(0, stored.end.value,
+                          [&](std::int64_t from, std::int64_t to) { bounds.insert({from, to}); });
         return bounds;
     }
 

@@ -30,7 +30,7 @@ struct RecordAccount {
 struct RecordState {
     char const* key;   // In JSON.
     char const* text;  // After a number.
-    std::uint64_t RecordAccount::*count;
+    std::uint64_t RecordAccount::* count;
     InputOutcome outcome{InputOutcome::done};  // For the producer.
 };
 inline constexpr std::array<RecordState, 8> record_states{{

@@ -50,9 +50,8 @@ void classify_stored(StoredRecords::Partition& partition, OffsetRanges const& su
     std::set<std::int64_t> bounds{partition.end.value};
     for (OffsetRanges const* const set :
          {&surviving, &std::as_const(partition.expired), &std::as_const(partition.deleted)})
-        set->for_each(0, partition.end.value, [&](std::int64_t from, std::int64_t to) {
-            bounds.insert({from, to});
-        });
+        set->for_each(0, partition.end.value,
+                      [&](std::int64_t from, std::int64_t to) { bounds.insert({from, to}); });
     bounds.erase(0);
     for (std::int64_t from = 0; std::int64_t const to : bounds) {
         partition.ranges.push_back(
@@ -98,7 +97,7 @@ void StoredRecords::add(TopicPartition id, std::uint32_t client, Offset end)
 void StoredRecords::see(Fact const& fact, Ledger& ledger, Names const& names)
 {
     // The removal of other records at the same offsets does not excuse a loss.
-    auto const remove = [&](auto const& removal, OffsetRanges Partition::*reason) {
+    auto const remove = [&](auto const& removal, OffsetRanges Partition::* reason) {
         if (auto const known = partitions_.find(removal.partition); known != partitions_.end())
             (known->second.*reason)
                 .add(removal.from.value,

@@ -20,7 +20,7 @@ public:
     struct Range {
         Offset from;
         Offset to;
-        std::uint64_t RecordAccount::*state;
+        std::uint64_t RecordAccount::* state;
     };
     struct Partition {
         std::uint32_t client{0};

@@ -253,10 +253,11 @@ public:
                        ? found->second
                        : find_key(key, Scope::broker)->default_in(version).value_or("");
         };
-        bool const differs = merged.size() < broker.server_.size() ||
-                             std::any_of(merged.begin(), merged.end(), [&](auto const& entry) {
-                                 return previous_value(entry.first) != entry.second;
-                             });
+        bool const differs =
+            merged.size() < broker.server_.size() ||
+            std::any_of(
+                merged.begin(), merged.end(),
+                [&](auto const& entry) { return previous_value(entry.first) != entry.second; });
         broker.server_ = std::move(merged);
         BrokerConfig changed = resolve_broker_config(version, broker.server_);
         changed.segment_limits = broker.config_.broker->segment_limits;  // Set by the machine.

@@ -24,7 +24,7 @@ std::int64_t milliseconds(sim::Instant time) { return sim::Duration{time.ns}.ms(
 
 // Returns {"0":[1,2],"1":[2,3]}. Empty lists are omitted unless `all` is set.
 std::string json_by_partition(std::vector<ReplicaAssignment> const& partitions,
-                              std::vector<BrokerId> ReplicaAssignment::*which, bool all)
+                              std::vector<BrokerId> ReplicaAssignment::* which, bool all)
 {
     std::string text = "{";
     for (std::size_t i = 0; i < partitions.size(); ++i)

@@ -33,7 +33,7 @@ public:
 private:
     // The last written contents of one kind of checkpoint, by directory.
     struct Written {
-        sim::FileId LogDirectory::*file;
+        sim::FileId LogDirectory::* file;
         std::vector<sim::Ref<OffsetCheckpoint>> contents;  // Null before the first write.
     };
     // Returns nullopt to omit the replica from the file.

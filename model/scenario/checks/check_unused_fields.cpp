@@ -24,7 +24,7 @@ void warn_of_unused_field(Decoder& decoder, Workload const& workload, std::strin
 void check_client_machine(Decoder& decoder, Workload const& workload, MachineSpec const& machine)
 {
     MachineSpec const defaults;
-    auto const differs = [&](std::int64_t Sysctl::*key) {
+    auto const differs = [&](std::int64_t Sysctl::* key) {
         return machine.sysctl.*key != defaults.sysctl.*key;
     };
     // A heap of at least the default memory size requires a larger `memory`, so that is no mistake.

@@ -19,8 +19,9 @@ bool is_number(std::string_view text)
 {
     std::size_t const sign = !text.empty() && text.front() == '-' ? 1 : 0;
     return text.size() > sign && text.size() < 19 &&
-           std::all_of(text.begin() + static_cast<std::ptrdiff_t>(sign), text.end(),
-                       [](char c) { return c >= '0' && c <= '9'; });
+           std::all_of(
+               text.begin() + static_cast<std::ptrdiff_t>(sign), text.end(),
+               [](char c) { return c >= '0' && c <= '9'; });
 }
 
 Node number_type(ConfigKey const& key)
@@ -29,7 +30,7 @@ Node number_type(ConfigKey const& key)
     if (key.type == ConfigType::integer)
         member_named(number, "maximum") = number_node(2147483647);
     // Accept a value that is valid in any Kafka version.
-    auto const widest = [&](char const* name, std::string_view RangeSince::*end, bool is_minimum) {
+    auto const widest = [&](char const* name, std::string_view RangeSince::* end, bool is_minimum) {
         std::optional<std::int64_t> limit;
         for (RangeSince const& range : key.ranges) {
             auto const own = to_number(range.*end);

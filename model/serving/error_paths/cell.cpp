@@ -16,8 +16,7 @@ std::string ErrorPathCell::row() const
 std::string ErrorPathCell::row_name() const
 {
     std::string word = row();
-    std::ranges::replace_if(
-        word, [](char c) { return c == ' ' || c == ':'; }, '-');
+    std::ranges::replace_if(word, [](char c) { return c == ' ' || c == ':'; }, '-');
     return program + ":" + word;
 }
 

@@ -89,7 +89,7 @@ RecordDecoder::RecordDecoder(Scenario const& scenario, std::string const& topic)
     }
     if (!schemas_)
         return;
-    auto const is_written = [&](std::string const& name, TemplateEncoding RecordTemplate::*part) {
+    auto const is_written = [&](std::string const& name, TemplateEncoding RecordTemplate::* part) {
         return std::ranges::any_of(scenario.workloads, [&](Workload const& workload) {
             auto const* const producer = std::get_if<ProducerWorkload>(&workload.is);
             return producer != nullptr && producer->record_template &&

@@ -133,10 +133,7 @@ OffsetCommitResponse commit_refused(Error error)
 TEST_CASE("after each error of FindCoordinator a member does what Kafka's does")
 {
     check<FindCoordinatorRequest>(
-        "classic",
-        [](Error error) {
-            return FindCoordinatorResponse{error, {}, {}};
-        },
+        "classic", [](Error error) { return FindCoordinatorResponse{error, {}, {}}; },
         {{{Error::coordinator_not_available, Error::coordinator_load_in_progress},
           "asks again, joins anew"},
          {{Error::invalid_group_id}, "throws"}});
@@ -165,10 +162,7 @@ TEST_CASE("after each error of JoinGroup a member does what Kafka's does")
 TEST_CASE("after each error of SyncGroup a member does what Kafka's does")
 {
     check<SyncGroupRequest>(
-        "classic",
-        [](Error error) {
-            return SyncGroupResponse{error, {}};
-        },
+        "classic", [](Error error) { return SyncGroupResponse{error, {}}; },
         {{{Error::rebalance_in_progress, Error::illegal_generation,
            Error::coordinator_load_in_progress},
           "joins again"},
@@ -231,18 +225,15 @@ TEST_CASE("after each error of OffsetFetch a member does what Kafka's does")
 {
     for (char const* const protocol : {"classic", "consumer"}) {
         check<OffsetFetchRequest>(
-            protocol,
-            [](Error error) {
-                return OffsetFetchResponse{error, {}};
-            },
+            protocol, [](Error error) { return OffsetFetchResponse{error, {}}; },
             {{{Error::coordinator_load_in_progress}, "asks again"},
              {{Error::coordinator_not_available, Error::not_coordinator}, "looks up, asks again"}});
-        check<OffsetFetchRequest>(
-            protocol,
-            [](Error error) {
-                return OffsetFetchResponse{Error::none, {{orders_0, {}, {}, {}, error}}};
-            },
-            {{{Error::unstable_offset_commit}, "asks again"}});
+        check<OffsetFetchRequest>(protocol,
+                                  [](Error error) {
+                                      return OffsetFetchResponse{Error::none,
+                                                                 {{orders_0, {}, {}, {}, error}}};
+                                  },
+                                  {{{Error::unstable_offset_commit}, "asks again"}});
     }
 }
 

@@ -41,7 +41,7 @@ void remove_abandoned_scratch_directories(std::string const& prefix)
 {
     auto const parent = scratch_parent();
     auto const is_own = [&](std::string const& name) {
-        struct stat status {};
+        struct stat status{};
         return name.starts_with(prefix) && ::lstat((parent / name).c_str(), &status) == 0 &&
                status.st_uid == ::geteuid();
     };

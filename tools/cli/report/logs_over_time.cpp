@@ -31,8 +31,7 @@ void record_epoch_and_segments(kafka::Cluster const& cluster, kafka::view::Repli
 
 // Whether an observation identifies a replica.
 template <class Event>
-constexpr bool identifies_replica = requires(Event const& event)
-{
+constexpr bool identifies_replica = requires(Event const& event) {
     requires std::is_same_v<std::decay_t<decltype(event.broker)>, BrokerId>;
     requires std::is_same_v<std::decay_t<decltype(event.partition)>, TopicPartition>;
 };

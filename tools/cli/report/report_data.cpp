@@ -143,22 +143,22 @@ Json groups(std::vector<RecordedGroup> const& items)
                                {"t", std::move(times)},
                                {"offset", std::move(offsets)}});
         }
-        list.push_back(
-            {{"name", group.name},
-             {"protocol", group.consumer_protocol ? "consumer" : "classic"},
-             {"state", changes(group.state,
-                               [](Json& row, GroupStatus const& item) {
-                                   row.push_back(item.state);
-                                   row.push_back(item.generation);
-                               })},
-             {"owners", changes(group.owners,
-                                [](Json& row, auto const& item) {
-                                    Json owners = Json::array();
-                                    for (RecordedGroup::Owner const& owner : item)
-                                        owners.push_back({owner.partition, owner.process});
-                                    row.push_back(std::move(owners));
-                                })},
-             {"commits", std::move(commits)}});
+        list.push_back({{"name", group.name},
+                        {"protocol", group.consumer_protocol ? "consumer" : "classic"},
+                        {"state", changes(group.state,
+                                          [](Json& row, GroupStatus const& item) {
+                                              row.push_back(item.state);
+                                              row.push_back(item.generation);
+                                          })},
+                        {"owners", changes(group.owners,
+                                           [](Json& row, auto const& item) {
+                                               Json owners = Json::array();
+                                               for (RecordedGroup::Owner const& owner : item)
+                                                   owners.push_back(
+                                                       {owner.partition, owner.process});
+                                               row.push_back(std::move(owners));
+                                           })},
+                        {"commits", std::move(commits)}});
     }
     return list;
 }

@@ -58,8 +58,7 @@ void write_reports(std::vector<cli::ReportFile> const& files, ReportData data,
     if (files.empty())
         return;
     cli::PhaseProgress const progress(files.front().shows_progress, "recording for the report");
-    record_runs(
-        data, std::move(runs), [] {}, cli::interrupted_flag());
+    record_runs(data, std::move(runs), [] {}, cli::interrupted_flag());
     if (cli::interrupted_flag())
         throw cli::UserError{cli::ExitCode::interrupted, files.front().path,
                              "not written, because the run was interrupted"};

@@ -135,8 +135,9 @@ bool StrimziRoller::plan_attempts()
     }
     // A new reconciliation gets no further than an unready server that needs no restart.
     if (state.resumes_at &&
-        (now < *state.resumes_at || !std::all_of(state.restarted.begin(), state.restarted.end(),
-                                                 [this](NodeId node) { return is_ready(node); })))
+        (now < *state.resumes_at || !std::all_of(
+                                        state.restarted.begin(), state.restarted.end(),
+                                        [this](NodeId node) { return is_ready(node); })))
         return false;
     state.resumes_at.reset();
     using Role = Roster::Role;

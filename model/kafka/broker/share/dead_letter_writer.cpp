@@ -170,7 +170,7 @@ void DeadLetterWriter::on_response(ServiceContext const& at, NodeId node,
     }
 }
 
-void DeadLetterWriter::retry(ServiceContext const& at, Job job, Error error, int Job::*failures)
+void DeadLetterWriter::retry(ServiceContext const& at, Job job, Error error, int Job::* failures)
 {
     if (std::optional<Duration> const delay = next_retry_delay(at.env, job.*failures))
         retries_.emplace(at.env.now + *delay, std::move(job));

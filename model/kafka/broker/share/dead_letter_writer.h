@@ -37,7 +37,7 @@ public:
 
 private:
     void on_response(ServiceContext const& at, NodeId node, ProduceResponse const& response);
-    void retry(ServiceContext const& at, Job job, Error error, int Job::*failures);
+    void retry(ServiceContext const& at, Job job, Error error, int Job::* failures);
     void finish(ServiceContext const& at, Job job, Error error);
 
     NetworkClient network_{inter_broker_client(Channel::dead_letters)};

@@ -138,9 +138,8 @@ std::vector<ControllerContext::Replica> ControllerContext::replicas_of(TopicId t
 std::vector<ControllerContext::Replica> ControllerContext::replicas_on(BrokerId broker) const
 {
     std::vector<Replica> replicas;
-    image_.replicas_of(broker).for_each([&](TopicPartition partition) {
-        replicas.push_back({partition, broker});
-    });
+    image_.replicas_of(broker).for_each(
+        [&](TopicPartition partition) { replicas.push_back({partition, broker}); });
     return replicas;
 }
 

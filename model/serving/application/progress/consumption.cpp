@@ -59,9 +59,8 @@ std::int64_t Consumption::records_handled(std::uint32_t client) const
 
 bool Consumption::is_written_by(ConsumingGroup const& group, TopicId topic) const
 {
-    return std::ranges::any_of(group.workloads, [&](std::string const& name) {
-        return written_.contains({name, topic});
-    });
+    return std::ranges::any_of(
+        group.workloads, [&](std::string const& name) { return written_.contains({name, topic}); });
 }
 
 // A changelog is a compacted topic that the group writes and never commits. A retry topic is also

@@ -139,9 +139,9 @@ public:
     }
     // Like forward_each(), but in one round trip where the controller allows it.
     template <class Request, class Then>
-    void forward_batch(std::vector<Request> requests, std::vector<Request> TopicBatchRequest::*list,
-                       std::vector<typename Request::Response> TopicBatchResponse::*results,
-                       Then then)
+    void
+    forward_batch(std::vector<Request> requests, std::vector<Request> TopicBatchRequest::* list,
+                  std::vector<typename Request::Response> TopicBatchResponse::* results, Then then)
     {
         std::size_t const count = requests.size();
         if (count < 2 || !can_batch())

@@ -48,8 +48,7 @@ std::span<Api const> served_apis();
 std::span<Api const> advertised_apis();
 
 template <class... Request>
-struct RequestList {
-};
+struct RequestList {};
 
 template <class Body>
 constexpr Api make_api(std::string_view name, char const* request_name, char const* response_name,

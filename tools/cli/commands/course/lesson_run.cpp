@@ -155,8 +155,7 @@ LessonRun run_lesson(LessonScenario const& scenario, Values const& values, unsig
         result.data.text = cli::report_text(report, false, cli::Paint{});
         std::vector<report::RunToRecord> const shown =
             report::describe_runs(result.data, report::candidates_in(report));
-        report::record_runs(
-            result.data, shown, [&] { budget.check(); }, budget.is_over());
+        report::record_runs(result.data, shown, [&] { budget.check(); }, budget.is_over());
     }
     if (budget.is_over())
         result.errors.push_back({"", fmt::format("the simulation exceeded the time limit of {} s; "

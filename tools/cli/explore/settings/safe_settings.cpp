@@ -51,7 +51,7 @@ struct SettingsPlace {
 
 template <class Item>
 SettingsPlace<Item> place_of_item(std::string const& kind, Item const& item,
-                                  std::vector<Item> Scenario::*list)
+                                  std::vector<Item> Scenario::* list)
 {
     return {kind + " " + item.name,
             item.source.pointer.empty() ? fmt::format("/{}s/{}", kind, item.name)
@@ -206,21 +206,18 @@ private:
         auto const& controllers = cluster.controllers;
         auto const racks =
             std::ssize(servers_by_rack(brokers.racks, std::max(brokers.count, usual_copies)));
-        add_role(
-            "the brokers", "/brokers", brokers.initial_count(),
-            (racks != 0 && racks < usual_copies) ||
-                (controllers.combined && has_rack_with_half(brokers.racks, controllers.count)),
-            [](auto& in) -> auto& { return in.brokers; });
+        add_role("the brokers", "/brokers", brokers.initial_count(),
+                 (racks != 0 && racks < usual_copies) ||
+                     (controllers.combined && has_rack_with_half(brokers.racks, controllers.count)),
+                 [](auto& in) -> auto& { return in.brokers; });
         if (auto const& ensemble = cluster.zookeeper)
-            add_role(
-                "ZooKeeper", "/zookeeper", ensemble->count,
-                has_rack_with_half(ensemble->racks, ensemble->count),
-                [](auto& in) -> auto& { return *in.zookeeper; });
+            add_role("ZooKeeper", "/zookeeper", ensemble->count,
+                     has_rack_with_half(ensemble->racks, ensemble->count),
+                     [](auto& in) -> auto& { return *in.zookeeper; });
         else
-            add_role(
-                "the controllers", "/controllers", controllers.count,
-                has_rack_with_half(controllers.racks, controllers.count),
-                [](auto& in) -> auto& { return in.controllers; });
+            add_role("the controllers", "/controllers", controllers.count,
+                     has_rack_with_half(controllers.racks, controllers.count),
+                     [](auto& in) -> auto& { return in.controllers; });
         if (controllers.initial_voters.value_or(usual_copies) < usual_copies)
             add(cluster_place("the controllers", "/controllers"), "initialVoters",
                 std::to_string(*controllers.initial_voters), "",

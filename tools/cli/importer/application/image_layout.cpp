@@ -181,7 +181,7 @@ private:
         std::vector<ImageFile> const found = layout_.find(jar);
         auto const copy = std::ranges::find(layout_.copies, jar, &ImageFile::target);
         layout_.unpacked_jar = copy != layout_.copies.end() ? *copy
-                               : !found.empty()             ? found.back()
+                               : !found.empty() ? found.back()
                                                 : layout_.build_result(jar.parent_path() / "*.jar");
     }
 

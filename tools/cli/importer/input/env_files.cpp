@@ -22,8 +22,7 @@ namespace {
 std::string dotted_variable_name(std::string_view name)
 {
     std::string dotted = kafka::lower(name);
-    std::ranges::replace_if(
-        dotted, [](char c) { return c == '_' || c == '-'; }, '.');
+    std::ranges::replace_if(dotted, [](char c) { return c == '_' || c == '-'; }, '.');
     return dotted;
 }
 

@@ -154,9 +154,8 @@ struct DeploymentDocuments {
         bool const has_kafka = std::ranges::any_of(
             strimzi, [](auto& resource) { return resource["kind"].text == "Kafka"; });
         // An error should name the StatefulSet, not the Service before it.
-        std::ranges::sort(others, {}, [&](auto& other) {
-            return std::pair{!deploys(other), other.origin};
-        });
+        std::ranges::sort(others, {},
+                          [&](auto& other) { return std::pair{!deploys(other), other.origin}; });
         for (YamlNode const& document : others) {
             std::string const& kind = document["kind"].text;
             if (kind.empty() && !bitnami.empty() && document.kind == YamlNode::Kind::map &&

@@ -227,7 +227,7 @@ void run(Plan const& plan)
     ::prctl(PR_SET_NAME, "guardian");
     ::prctl(PR_SET_CHILD_SUBREAPER, 1);
 #endif
-    struct sigaction wake {};
+    struct sigaction wake{};
     wake.sa_handler = [](int) {};
     ::sigaction(SIGCHLD, &wake, nullptr);
     arrange_guardian_descriptors(plan);

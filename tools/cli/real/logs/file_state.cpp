@@ -29,7 +29,7 @@ FileDateOverride::~FileDateOverride()
 
 FileState file_state(std::string const& path)
 {
-    struct stat status {};
+    struct stat status{};
     if (::stat(path.c_str(), &status) != 0)
         return {};
     std::lock_guard const lock(file_date_mutex);

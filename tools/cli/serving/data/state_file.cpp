@@ -59,7 +59,7 @@ void StateFile::check(bool succeeded, char const* operation) const
 
 std::uint64_t StateFile::size_on_disk() const
 {
-    struct stat status {};
+    struct stat status{};
     check(::fstat(file_->number(), &status) == 0, "read");
     return static_cast<std::uint64_t>(status.st_size);
 }

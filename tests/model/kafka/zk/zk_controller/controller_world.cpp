@@ -187,11 +187,8 @@ void ControllerNode::on_start(Env const& env, Out& out)
 }
 void ControllerNode::on_connected(Env const& env, Peer peer, Out& out)
 {
-    std::visit(
-        [&](auto& one) {
-            one.on_channel(env, {ChannelEvent::Kind::connected, peer}, out);
-        },
-        is);
+    std::visit([&](auto& one) { one.on_channel(env, {ChannelEvent::Kind::connected, peer}, out); },
+               is);
 }
 void ControllerNode::on_disconnected(Env const& env, Peer peer, sim::DisconnectReason reason,
                                      Out& out)

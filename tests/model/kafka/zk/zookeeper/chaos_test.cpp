@@ -39,12 +39,10 @@ public:
             note_answers();
         }
         heal();
-        world.until(
-            "somebody leads", [&] { return world.leader() != -1; }, 120_s);
+        world.until("somebody leads", [&] { return world.leader() != -1; }, 120_s);
         world.run_for(12_s);  // A leader that was replaced has noticed.
         // A server that was isolated for long has a long election backoff.
-        world.until(
-            "all serve", [&] { return all_serve(); }, 120_s);
+        world.until("all serve", [&] { return all_serve(); }, 120_s);
         for (int client = 0; client < 3; ++client)
             world.create(client, "/end" + std::to_string(client));
         world.run_for(5_s);

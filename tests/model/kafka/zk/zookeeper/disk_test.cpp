@@ -52,8 +52,7 @@ TEST_CASE("disk: a server that cannot write halts, and the others go on")
     world.engine.disk(world.engine.host_of(world.server_node(leads)))
         .add_fault(world.engine.now(), full);
     world.send(0, {create_op("/b")});
-    world.until(
-        "it halts", [&] { return !world.engine.running(world.server_node(leads)); }, 5_s);
+    world.until("it halts", [&] { return !world.engine.running(world.server_node(leads)); }, 5_s);
     CHECK(world.create(0, "/c") == "/c");
     CHECK(world.broken() == "");
 }

@@ -36,8 +36,7 @@ TEST_CASE("ensemble: three servers elect one within a second, and have the same 
     for (int client = 0; client < 3; ++client)
         CHECK(world.create(client, "/" + std::to_string(client)) == "/" + std::to_string(client));
     CHECK(world.create(0, "/2") == "NODEEXISTS");
-    world.until(
-        "all have them", [&] { return all_have(world, "/2"); }, 1_s);
+    world.until("all have them", [&] { return all_have(world, "/2"); }, 1_s);
 }
 
 TEST_CASE("ensemble: sessions, znodes and watches outlive the leader")
@@ -85,8 +84,7 @@ TEST_CASE("ensemble: without a majority nothing is answered, and no session is o
     for (int i = 0; i < 3; ++i)
         if (i != leads)
             world.engine.crash(world.server_node(i));
-    world.until(
-        "it leads no more", [&] { return !world.server(leads).serves(); }, 3_s);
+    world.until("it leads no more", [&] { return !world.server(leads).serves(); }, 3_s);
     world.run_for(60_s);
     CHECK_FALSE(world.client(0).client.connected());
     world.engine.start(world.server_node((leads + 1) % 3));

@@ -58,11 +58,8 @@ void Process::on_start(Env const& env, Out& out)
 }
 void Process::on_connected(Env const& env, Peer peer, Out& out)
 {
-    std::visit(
-        [&](auto& one) {
-            one.on_channel(env, {ChannelEvent::Kind::connected, peer}, out);
-        },
-        is);
+    std::visit([&](auto& one) { one.on_channel(env, {ChannelEvent::Kind::connected, peer}, out); },
+               is);
 }
 void Process::on_disconnected(Env const& env, Peer peer, sim::DisconnectReason reason, Out& out)
 {

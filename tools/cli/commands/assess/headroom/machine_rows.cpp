@@ -196,10 +196,8 @@ HeadroomRow heap_row(Demand& demand)
     std::vector<HeapProjection> const heaps = project_heaps(demand, abandoned);
     if (heaps.empty())
         return unknown_row(broker_heap, "its run did not finish");
-    HeapProjection const& worst =
-        *std::ranges::max_element(heaps, {}, [](HeapProjection const& heap) {
-            return UsedPart{heap.peak, heap.size};
-        });
+    HeapProjection const& worst = *std::ranges::max_element(
+        heaps, {}, [](HeapProjection const& heap) { return UsedPart{heap.peak, heap.size}; });
     HeadroomRow row{.resource = broker_heap,
                     .result = HeadroomResult::failed,
                     .broker = broker_title(worst.broker),

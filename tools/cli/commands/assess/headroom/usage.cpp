@@ -81,7 +81,7 @@ BrokerUsage broker_usage(kafka::Cluster const& cluster, kafka::NodeId node, Mach
                          TrafficCounts const& traffic)
 {
     MachineCounters const after = machine_counters(cluster, node);
-    auto const rate = [&](std::uint64_t kafka::MachineUse::*bytes) {
+    auto const rate = [&](std::uint64_t kafka::MachineUse::* bytes) {
         return traffic.per_second(static_cast<std::int64_t>(
             after.use.*bytes - std::min(after.use.*bytes, before.use.*bytes)));
     };

@@ -69,8 +69,7 @@ private:
             if (known == *value && (name == base || name.starts_with(credential_prefix) ||
                                     importer::is_secret_variable(name, known)))
                 return "${" + name + "}";
-        std::ranges::replace_if(
-            base, [](unsigned char c) { return std::isalnum(c) == 0; }, '_');
+        std::ranges::replace_if(base, [](unsigned char c) { return std::isalnum(c) == 0; }, '_');
         std::string name = base.insert(0, credential_prefix);
         for (int number = 2; !variables_.emplace(name, *value).second; ++number)
             name = fmt::format("{}_{}", base, number);
