@@ -12,9 +12,6 @@
 
 #include "sim/random/words.h"
 
-// clang++ 14 does not declare sized deallocation by default.
-void operator delete(void* block, std::size_t size) noexcept;
-
 namespace odradek::tests::block_cache_test {
 
 namespace {

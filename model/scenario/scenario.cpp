@@ -100,7 +100,6 @@ bool Scenario::has_program_workload() const
 bool AllOf::operator==(AllOf const& other) const { return of == other.of; }
 bool AnyOf::operator==(AnyOf const& other) const { return of == other.of; }
 bool NoneOf::operator==(NoneOf const& other) const { return of == other.of; }
-bool Condition::operator==(Condition const& other) const { return is == other.is; }
 
 std::string Exhibit::pointer() const
 {

@@ -202,8 +202,7 @@ struct NoneOf {
 struct Condition {
     std::variant<EventCondition, MetricCondition, AllOf, AnyOf, NoneOf> is;
 
-    // Written out, not defaulted: clang 14 does not survive a defaulted one that is recursive.
-    bool operator==(Condition const& other) const;
+    bool operator==(Condition const&) const = default;
 };
 
 // ---- Links and disks

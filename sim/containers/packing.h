@@ -29,7 +29,7 @@ constexpr std::size_t room = 16;  // The buffer space reserved for a number of a
 
 constexpr std::uint64_t to_little_endian(std::uint64_t word)
 {
-    return std::endian::native == std::endian::little ? word : __builtin_bswap64(word);
+    return std::endian::native == std::endian::little ? word : std::byteswap(word);
 }
 }  // namespace packed_number
 

@@ -83,7 +83,7 @@ std::uint64_t content_check(std::string_view bytes)
         std::uint64_t word = 0;
         std::memcpy(&word, bytes.data(), 8);
         if constexpr (std::endian::native == std::endian::big)
-            word = __builtin_bswap64(word);
+            word = std::byteswap(word);
         digest.add(word);
         bytes.remove_prefix(8);
     }

@@ -8,10 +8,7 @@
 
 namespace odradek::kafka {
 
-inline bool contains(std::vector<BrokerId> const& list, BrokerId broker)
-{
-    return std::find(list.begin(), list.end(), broker) != list.end();
-}
+using std::ranges::contains;
 
 // Those of the first list that are not in the second.
 inline std::vector<BrokerId> without(std::vector<BrokerId> const& list,

@@ -10,11 +10,6 @@ namespace odradek::kafka {
 
 namespace {
 
-bool contains(std::vector<TopicPartition> const& list, TopicPartition partition)
-{
-    return std::binary_search(list.begin(), list.end(), partition);
-}
-
 void insert(std::vector<TopicPartition>& list, TopicPartition partition)
 {
     auto const at = std::lower_bound(list.begin(), list.end(), partition);
@@ -111,14 +106,15 @@ void TransactionManager::send_offsets(GroupMetadata group,
 
 bool TransactionManager::knows(TopicPartition partition) const
 {
-    return contains(partitions_, partition) || contains(new_partitions_, partition) ||
-           contains(pending_partitions_, partition);
+    return std::ranges::binary_search(partitions_, partition) ||
+           std::ranges::binary_search(new_partitions_, partition) ||
+           std::ranges::binary_search(pending_partitions_, partition);
 }
 
 // -- The Sender ---------------------------------------------------------------------------------
 bool TransactionManager::may_send_to(TopicPartition partition) const
 {
-    return state_ != State::fatal_error && contains(partitions_, partition);
+    return state_ != State::fatal_error && std::ranges::binary_search(partitions_, partition);
 }
 
 // Kafka's transactions know partitions by name, so they continue on a recreated topic. The model

@@ -10,11 +10,6 @@ namespace odradek::kafka::share_client {
 
 namespace {
 
-bool has_partition(std::vector<TopicPartition> const& partitions, TopicPartition id)
-{
-    return std::find(partitions.begin(), partitions.end(), id) != partitions.end();
-}
-
 bool is_known_broker(Context const& context, NodeId node)
 {
     return context.metadata.view().broker_at(node) != no_broker;
@@ -95,9 +90,10 @@ void RequestManager::commit(Context const& context, CommitKind kind, RecordRange
 
 bool RequestManager::can_commit(Context const& context, CommitKind kind, RecordRange const& range)
 {
-    bool const has_session = is_known_broker(context, range.node) &&
-                             (kind == CommitKind::close ||
-                              has_partition(sessions_[range.node].partitions, range.partition));
+    bool const has_session =
+        is_known_broker(context, range.node) &&
+        (kind == CommitKind::close ||
+         std::ranges::contains(sessions_[range.node].partitions, range.partition));
     if (!has_session &&
         !fixed_or_hit(context.setup.switches[rule::share_unsent_acknowledgements_fail],
                       "share-unsent-acknowledgements-fail", {range.partition})) {
@@ -222,15 +218,15 @@ void RequestManager::prepare_fetch(Context const& context, NodeId node, Session&
     ShareFetchRequest request = empty_fetch(context, node);
     request.session_epoch = session.epoch;
     for (TopicPartition const id : session.partitions)
-        if (!has_partition(wanted, id))
+        if (!std::ranges::contains(wanted, id))
             (session.epoch == 0 ? wanted : request.forgotten).push_back(id);
     for (TopicPartition const id : wanted)
-        if (session.epoch == 0 || !has_partition(session.partitions, id))
+        if (session.epoch == 0 || !std::ranges::contains(session.partitions, id))
             request.partitions.push_back({id});
     add_acknowledgements(request.partitions, session.in_fetch);
     for (ShareRequestPartition const& entry : request.partitions)
-        if (caches_leaders_ && !has_partition(wanted, entry.partition) &&
-            !has_partition(request.forgotten, entry.partition))
+        if (caches_leaders_ && !std::ranges::contains(wanted, entry.partition) &&
+            !std::ranges::contains(request.forgotten, entry.partition))
             request.forgotten.push_back(entry.partition);
     if (request.max_records == 0 && request.partitions.empty() && request.forgotten.empty() &&
         session.epoch != -1)

@@ -24,9 +24,7 @@ bool RequestFaults::is_armed(std::uint32_t step) const
 
 bool RequestFaults::Armed::matches(Request const& request) const
 {
-    auto const contains = [](auto const& list, auto const& value) {
-        return std::find(list.begin(), list.end(), value) != list.end();
-    };
+    using std::ranges::contains;
     return rule.api == request.api && request_contains(request.text, rule.contains) &&
            (rule.client_id.empty() || rule.client_id == request.client_id) &&
            (rule.topic.empty() || contains(request.topics, rule.topic)) &&

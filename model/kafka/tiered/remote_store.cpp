@@ -34,12 +34,6 @@ RemoteOperation class_of(Operation operation)
     }
 }
 
-template <class Item>
-bool is_listed(std::vector<Item> const& items, Item item)
-{
-    return std::find(items.begin(), items.end(), item) != items.end();
-}
-
 Duration transfer_time(std::uint64_t bytes, Bandwidth bandwidth)
 {
     if (bandwidth.bits_per_second <= 0)
@@ -61,8 +55,9 @@ void RemoteStore::heal(std::vector<NodeId> const& brokers, std::optional<std::ui
 {
     for (auto& [number, fault] : faults_)
         if (!step || *step == fault.step)
-            std::erase_if(fault.brokers,
-                          [&](NodeId node) { return brokers.empty() || is_listed(brokers, node); });
+            std::erase_if(fault.brokers, [&](NodeId node) {
+                return brokers.empty() || std::ranges::contains(brokers, node);
+            });
     std::erase_if(faults_, [](auto const& entry) { return entry.second.brokers.empty(); });
 }
 
@@ -72,9 +67,9 @@ RemoteStoreDetails RemoteStore::conditions_of(Call const& call) const
     all.is = settings_;
     for (auto const& [number, fault] : faults_) {
         RemoteStoreDetails const& details = fault.details;
-        if (!is_listed(fault.brokers, call.id.client) ||
+        if (!std::ranges::contains(fault.brokers, call.id.client) ||
             (!details.operations.empty() &&
-             !is_listed(details.operations, class_of(call.request.operation))))
+             !std::ranges::contains(details.operations, class_of(call.request.operation))))
             continue;
         all.outage = all.outage || details.outage;
         all.stall = all.stall || details.stall;

@@ -292,12 +292,6 @@ Json json_of(ClusterView const& cluster, std::string const& id, DescribedGroup c
     return json;
 }
 
-template <class Thing>
-bool contains(std::vector<Thing> const& things, Thing const& wanted)
-{
-    return std::find(things.begin(), things.end(), wanted) != things.end();
-}
-
 bool wants_state(ConsumerGroupsArguments const& arguments) { return !arguments.states.empty(); }
 
 // Kafka's names in any case, with commas between; empty: all.
@@ -368,7 +362,7 @@ std::string list_text(std::map<std::string, DescribedGroup> const& groups,
         line("GROUP", "TYPE", "STATE");
     for (auto const& [id, found] : groups) {
         GroupState const is = found.state;
-        if (wanted.empty() || contains(wanted, is))
+        if (wanted.empty() || std::ranges::contains(wanted, is))
             line(sim::one_line(id), found.classic() ? "Classic" : "Consumer", kafka::name_of(is));
     }
     return text;
@@ -413,7 +407,7 @@ static ExitCode kafka_consumer_groups(ConsumerGroupsArguments const& arguments)
         }
     Json list = Json::array();
     for (auto const& [id, found] : groups) {
-        if (!arguments.all_groups && !contains(arguments.groups, id))
+        if (!arguments.all_groups && !std::ranges::contains(arguments.groups, id))
             continue;
         if (json)
             list.push_back(json_of(cluster, id, found));

@@ -108,8 +108,8 @@ std::vector<Example> examples_with(std::vector<std::string> const& words)
     std::erase_if(found, [&](Example const& example) {
         return !has_words(example.name + " " + example.description + " " + tags_of(example));
     });
-    std::stable_partition(found.begin(), found.end(),
-                          [&](auto const& entry) { return has_words(tags_of(entry)); });
+    std::ranges::stable_partition(found,
+                                  [&](auto const& entry) { return has_words(tags_of(entry)); });
     if (found.empty())
         throw usage_error(fmt::format("no example mentions \"{}\"", fmt::join(words, " ")),
                           "try one word, such as duplicates, lag, loss or rebalances");

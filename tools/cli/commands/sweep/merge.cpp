@@ -116,9 +116,9 @@ bool check_complete(Shards const& shards, std::size_t last)
             found == shards.done.records.end() || search_details(found->second).cut_short)
             ++missing[campaign.shard_of(turn, shards.plan.shard)];
     for (auto const& [number, runs] : missing) {
-        auto const part = std::find_if(
-            shards.parts.begin(), shards.parts.end(),
-            [wanted = number](Part const& each) { return each.shard.number == wanted; });
+        auto const part =
+            std::find_if(shards.parts.begin(), shards.parts.end(),
+                         [&](Part const& each) { return each.shard.number == number; });
         if (part == shards.parts.end())
             fmt::print(stderr, "odradek: shard {} of {} is missing ({})\n", number, of,
                        campaign.count_text(runs));

@@ -18,12 +18,6 @@ struct FaultTarget {
     std::string role{};
 };
 
-template <class T>
-bool has_item(std::vector<T> const& items, T item)
-{
-    return std::find(items.begin(), items.end(), item) != items.end();
-}
-
 std::vector<std::string> feature_roles(Server const& server, State const& state)
 {
     std::vector<std::string> roles;
@@ -47,17 +41,18 @@ std::vector<FaultTarget> fault_targets(State const& state, Faults const& earlier
         targets.push_back({{space.index_of_broker(broker)}, {}});
     std::map<std::string, ServerSet> racks;
     for (std::size_t i = 0; i < servers.size(); ++i) {
-        if (!has_item(state.replicas, servers[i].broker) &&
+        if (!std::ranges::contains(state.replicas, servers[i].broker) &&
             (state.controller == i || (standbys && servers[i].voter)))
             targets.push_back({{i}, {}});
         else if (auto const roles = feature_roles(servers[i], state);
-                 !roles.empty() && !has_item(state.replicas, servers[i].broker))
+                 !roles.empty() && !std::ranges::contains(state.replicas, servers[i].broker))
             targets.push_back({{i}, {}, roles.front()});
         racks[servers[i].rack].push_back(i);
     }
     for (auto const& [rack, members] : racks)
         if (!rack.empty() && members.size() > 1 && std::ranges::any_of(members, [&](std::size_t i) {
-                return servers[i].voter || has_item(state.replicas, servers[i].broker) ||
+                return servers[i].voter ||
+                       std::ranges::contains(state.replicas, servers[i].broker) ||
                        !feature_roles(servers[i], state).empty();
             }))
             targets.push_back({members, rack});
@@ -68,7 +63,7 @@ std::vector<FaultTarget> fault_targets(State const& state, Faults const& earlier
 bool accepts_fault(std::size_t server, Fault const& fault, Faults const& earlier)
 {
     return std::ranges::none_of(earlier, [&](Fault const& other) {
-        return other.end() > fault.at && has_item(other.targets, server) &&
+        return other.end() > fault.at && std::ranges::contains(other.targets, server) &&
                (!(is_cut(other.kind) || is_partial_cut(other.kind) ||
                   other.kind == FaultKind::failed_directory) ||
                 other.kind == fault.kind ||
@@ -100,12 +95,12 @@ bool restrict_targets(Fault& fault, State const& state, Faults const& earlier,
     auto const is_exempt = [&](std::size_t i) {
         if (fault.kind == FaultKind::response_cut)
             return state.leader < 0 || space.servers[i].broker != state.leader;
-        return replicas_only && !has_item(state.replicas, space.servers[i].broker);
+        return replicas_only && !std::ranges::contains(state.replicas, space.servers[i].broker);
     };
     std::erase_if(fault.targets, is_exempt);
     if (is_cut(fault.kind)) {
         for (std::size_t i = 0; i < space.servers.size(); ++i)
-            if (!has_item(fault.targets, i) && !is_exempt(i))
+            if (!std::ranges::contains(fault.targets, i) && !is_exempt(i))
                 fault.cut_from.push_back(i);
         if (fault.cut_from.empty())
             return false;
@@ -117,7 +112,7 @@ bool restrict_targets(Fault& fault, State const& state, Faults const& earlier,
         if (destroys_metadata(faults, space))
             std::erase_if(fault.targets, [&](std::size_t i) {
                 return space.servers[i].voter &&
-                       (!has_item(state.replicas, space.servers[i].broker) ||
+                       (!std::ranges::contains(state.replicas, space.servers[i].broker) ||
                         intact_copies(state, faults, space) != 0);
             });
     }
@@ -132,7 +127,7 @@ std::string target_with_roles(FaultTarget const& target, State const& state,
     for (std::size_t const i : target.servers) {
         Server const& server = space.servers[i];
         char const* role = state.controller == i ? " (active controller)" : "";
-        if (has_item(state.replicas, server.broker))
+        if (std::ranges::contains(state.replicas, server.broker))
             role = server.broker == state.leader ? " (leader)" : " (follower)";
         names.push_back(server.selector + role);
         if (!target.role.empty())
@@ -180,28 +175,28 @@ void add_serverless_faults(Faults& faults, Fault const& pattern, State const& st
 std::string server_form(std::size_t index, State const& state, Faults const& faults,
                         Server const& server)
 {
-    bool const is_replica = has_item(state.replicas, server.broker);
+    bool const is_replica = std::ranges::contains(state.replicas, server.broker);
     std::string hosted = fmt::format("{}", fmt::join(feature_roles(server, state), ","));
     if (state.features.internal_replicas.contains(server.broker))
         hosted += state.features.internal_replicas.at(server.broker);
     bool const was_coordinator = std::ranges::any_of(faults, [&](Fault const& fault) {
-        return !fault.role.empty() && has_item(fault.targets, index);
+        return !fault.role.empty() && std::ranges::contains(fault.targets, index);
     });
     if (!is_replica && !server.voter && state.controller != index && hosted.empty() &&
         !was_coordinator)
         return {};
     char role = '-';
     if (is_replica)
-        role = server.broker == state.leader        ? 'L'
-               : has_item(state.isr, server.broker) ? 'I'
-               : has_item(state.elr, server.broker) ? 'E'
-                                                    : 'R';
+        role = server.broker == state.leader                     ? 'L'
+               : std::ranges::contains(state.isr, server.broker) ? 'I'
+               : std::ranges::contains(state.elr, server.broker) ? 'E'
+                                                                 : 'R';
     std::string form = server.traits + hosted + '/' + role + (state.controller == index ? "A" : "");
     bool const has_recovered =
         state.isr.size() == state.replicas.size() && !state.features.has_history();
     for (Fault const& fault : faults) {
         bool const is_active = fault.end() > state.at;
-        if (!has_item(fault.targets, index) || (!is_active && has_recovered))
+        if (!std::ranges::contains(fault.targets, index) || (!is_active && has_recovered))
             continue;
         form += fault_form(fault, state, faults);
     }
@@ -214,7 +209,7 @@ Faults coordinator_restarts(State const& state, FaultSpace const& space)
     Faults faults;
     for (FaultKind const kind : {FaultKind::crash, FaultKind::power_loss})
         for (auto const& [role, broker] : state.features.roles)
-            if (has_item(space.kinds, kind)) {
+            if (std::ranges::contains(space.kinds, kind)) {
                 faults.push_back({kind,
                                   {0},
                                   {},

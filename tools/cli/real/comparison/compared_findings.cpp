@@ -107,8 +107,7 @@ FindingComparison compare_findings(RealComparison const& comparison)
                                                              : Agreement::confirmed;
         result.findings.push_back(std::move(compared));
     }
-    std::stable_partition(result.findings.begin(), result.findings.end(),
-                          [](ComparedFinding const& one) { return one.fails; });
+    std::ranges::stable_partition(result.findings, &ComparedFinding::fails);
     result.main = main_finding(result.findings);
     ExitCode const code = code_of(comparison);
     if (result.main && (code == ExitCode::held || code == ExitCode::violated))

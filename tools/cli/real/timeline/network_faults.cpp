@@ -21,11 +21,6 @@ PathFaults path_faults_of(kafka::Action const& action)
     }
 }
 
-bool is_among(NetworkFaults::Processes const& processes, std::string const& name)
-{
-    return std::find(processes.begin(), processes.end(), name) != processes.end();
-}
-
 }  // namespace
 
 NetworkFaults::NetworkFaults(RelayNetwork& relays, Processes all_processes)
@@ -58,8 +53,8 @@ void NetworkFaults::heal(Processes const& processes, std::optional<std::uint32_t
 {
     remove_faults([&](Fault const& candidate) {
         return (!step || *step == candidate.step) &&
-               (processes.empty() || is_among(processes, candidate.pair.first) ||
-                is_among(processes, candidate.pair.second));
+               (processes.empty() || std::ranges::contains(processes, candidate.pair.first) ||
+                std::ranges::contains(processes, candidate.pair.second));
     });
 }
 

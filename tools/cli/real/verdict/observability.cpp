@@ -46,9 +46,7 @@ constexpr std::array<std::string_view, 3> observable_metrics{"brokers.alive", "p
 
 std::string first_unobservable(kafka::Condition const& condition, bool virtual_time)
 {
-    auto const contains = [](auto const& known, std::string const& name) {
-        return std::find(known.begin(), known.end(), name) != known.end();
-    };
+    using std::ranges::contains;
     auto const* const event = std::get_if<kafka::EventCondition>(&condition.is);
     if (event != nullptr && virtual_time &&
         (event->event == "RequestReceived" || event->event == "ResponseSent"))

@@ -37,16 +37,11 @@ constexpr std::array<std::string_view, 14> final_metrics{"tiered.log-start",
                                                          "share.lag",
                                                          "directory.replicas"};
 
-bool is_among(auto const& known, std::string_view metric)
-{
-    return std::find(known.begin(), known.end(), metric) != known.end();
-}
-
 std::vector<kafka::MetricBound> with_timing_tolerance(std::vector<kafka::MetricBound> bounds)
 {
     for (kafka::MetricBound& bound : bounds)
         for (kafka::Bound& limit : bound.bounds) {
-            if (!is_among(measured_times, bound.metric))
+            if (!std::ranges::contains(measured_times, bound.metric))
                 continue;
             if (limit.min)
                 limit.min->value -= timing_tolerance.ns;
@@ -73,11 +68,12 @@ bool names_partition(kafka::Labels const& labels, kafka::Names const& names,
 
 bool is_measured_for_real(kafka::MetricBound const& bound)
 {
-    if (is_among(final_metrics, bound.metric))
+    if (std::ranges::contains(final_metrics, bound.metric))
         return !kafka::is_sampled(bound);
     if (bound.metric == "consumer.lag" && bound.labels.contains("group"))
         return false;
-    return is_among(measured_times, bound.metric) || is_among(measured_counts, bound.metric);
+    return std::ranges::contains(measured_times, bound.metric) ||
+           std::ranges::contains(measured_counts, bound.metric);
 }
 
 RealMetrics::RealMetrics(kafka::Scenario const& scenario, kafka::Names const& names,
@@ -129,7 +125,7 @@ bool RealMetrics::selects_client(kafka::MetricBound const& bound, std::uint32_t 
 
 kafka::Measure::Reading RealMetrics::read(kafka::MetricBound const& bound, sim::Instant now) const
 {
-    if (is_among(final_metrics, bound.metric))
+    if (std::ranges::contains(final_metrics, bound.metric))
         return {{}, is_measured_for_real(bound) ? feature_metric_(bound) : std::nullopt};
     if (bound.metric.starts_with("group."))
         return {{},

@@ -60,7 +60,7 @@ std::vector<ScreenEntry> workload_rows(Report const& report)
     TextRows rows{
         {"workload", "sent", "acked", "failed", "unknown", "consumed", "p99 latency", "max"}};
     std::erase_if(workloads, [](auto const& entry) { return !entry.producer && !entry.consumer; });
-    std::stable_partition(workloads.begin(), workloads.end(), is_harmed);
+    std::ranges::stable_partition(workloads, is_harmed);
     for (WorkloadSum const& workload : workloads) {
         ClientSum const& sum = workload.of;
         std::vector<std::string>& row = rows.emplace_back(1, workload.name);
