@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Starts a real Kafka 4.4.0 and then `odradek serve` from the same generated server.properties.
 Each login and each described setting must agree, unless the server has printed the difference.
+Then both get the TLS handshakes of handshakes.py.
 
 Needs a JDK, Maven and openssl. ODRADEK_PROGRAM names the program, and ODRADEK_PROPERTIES_SEEDS the
 seeds, such as 1..50. Everything listens on loopback.
@@ -18,27 +19,32 @@ sys.path += [str(HERE.parent), str(HERE.parents[1] / "clients")]
 import toolchains  # noqa: E402
 from certificates import Issuer  # noqa: E402
 from generator import Node  # noqa: E402
+from handshakes import HandshakeNode  # noqa: E402
 from questions import Answers, ask  # noqa: E402
 from server import Server  # noqa: E402
 
 
-def ask_odradek(node: Node) -> tuple[Answers, str]:
+def answers_of(node: Node | HandshakeNode) -> Answers:
+    return ask(node) if isinstance(node, Node) else node.ask()
+
+
+def ask_odradek(node: Node | HandshakeNode) -> tuple[Answers, str]:
     """Also returns the printed differences."""
     variables = {"CLUSTER_ID": node.cluster_id,
                  "KAFKA_OPTS": f"-Djava.security.auth.login.config={node.jaas_file}"}
     with mock.patch.dict(os.environ, variables), Server(
             None, str(node.file), "--set", "/run/kafka=4.4", "--latency=low", port=None) as server:
         printed = [line for line in server.stderr().splitlines() if "difference:" in line]
-        return ask(node), "\n".join(printed)
+        return answers_of(node), "\n".join(printed)
 
 
-def compare(seed: int, node: Node, real: Answers) -> bool:
+def compare(name: str, node: Node | HandshakeNode, real: Answers) -> bool:
     served, printed = ask_odradek(node)
     different = [key for key in sorted(real.keys() | served.keys())
                  if real.get(key, "absent") != served.get(key, "absent")]
     silent = [key for key in different if not key[1] or key[1] not in printed]
     logins = [answer for (question, _), answer in real.items() if question.startswith("login")]
-    print(f"seed {seed}: {'FAIL' if silent else 'ok'}, {len(real)} answers, {len(logins)} logins "
+    print(f"{name}: {'FAIL' if silent else 'ok'}, {len(real)} answers, {len(logins)} logins "
           f"({sum(one[0] == 0 for one in logins)} accepted), {len(different) - len(silent)} "
           f"printed differences, {len(silent)} silent ones", flush=True)
     for key in silent:
@@ -63,15 +69,17 @@ def main() -> int:
 
         issuer = Issuer(Path(temporary))
         agreeing = 0
-        for seed in seeds:
-            (folder := Path(temporary, f"seed-{seed}")).mkdir()
-            node = Node(seed, folder, issuer, java)
+        for seed in [*seeds, None]:
+            name = "handshakes" if seed is None else f"seed-{seed}"
+            (folder := Path(temporary, name)).mkdir()
+            node = (HandshakeNode(folder, issuer) if seed is None
+                    else Node(seed, folder, issuer, java))
             java("start", node.file, node.cluster_id, node.jaas_file)
-            real = ask(node)
+            real = answers_of(node)
             java("stop")
-            agreeing += compare(seed, node, real)
-    print(f"{agreeing} of {len(seeds)} files agree")
-    return agreeing != len(seeds)
+            agreeing += compare(name, node, real)
+    print(f"{agreeing} of {len(seeds) + 1} files agree")
+    return agreeing != len(seeds) + 1
 
 
 if __name__ == "__main__":

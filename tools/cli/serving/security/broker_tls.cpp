@@ -34,9 +34,33 @@ static int verify_as_java(X509_STORE_CTX* request, void* trust)
     chain.push_back(X509_STORE_CTX_get0_cert(request));
     for (int i = 1; i < sk_X509_num(sent); ++i)
         chain.push_back(sk_X509_value(sent, i));
-    int const problem = static_cast<JavaTrust const*>(trust)->verify(chain);
+    auto const* const session = static_cast<SSL const*>(
+        X509_STORE_CTX_get_ex_data(request, SSL_get_ex_data_X509_STORE_CTX_idx()));
+    int const problem = static_cast<JavaTrust const*>(trust)->verify(chain, SSL_version(session));
     X509_STORE_CTX_set_error(request, problem);
     return problem == X509_V_OK ? 1 : 0;
+}
+
+// Java's defaults, which replace those of the host's openssl.cnf. They have no RSA key exchange and
+// no SHA-1 in handshake signatures. Unlike Kafka: finite-field Diffie-Hellman is not offered.
+static void enable_java_algorithms(SSL_CTX* tls, EVP_PKEY const* key)
+{
+    std::string const common = "ed25519:ed448:rsa_pss_rsae_sha256:rsa_pss_rsae_sha384:"
+                               "rsa_pss_rsae_sha512:rsa_pss_pss_sha256:rsa_pss_pss_sha384:"
+                               "rsa_pss_pss_sha512:RSA+SHA256:RSA+SHA384:RSA+SHA512:ECDSA+SHA224:"
+                               "RSA+SHA224";
+    std::string const of_clients =
+        "ECDSA+SHA256:ECDSA+SHA384:ECDSA+SHA512:" + common + ":DSA+SHA256:DSA+SHA224";
+    // Java signs with the digest that belongs to its key's curve, also in TLS 1.2.
+    int const bits = EVP_PKEY_get_bits(key);
+    std::string const own =
+        fmt::format("ECDSA+SHA{}:{}", bits == 256 || bits == 384 ? bits : 512, common);
+    openssl::require(SSL_CTX_set_min_proto_version(tls, TLS1_2_VERSION) == 1 &&
+                         SSL_CTX_set_cipher_list(tls, "ECDHE+AES:ECDHE+CHACHA20:!AESCCM") == 1 &&
+                         SSL_CTX_set1_groups_list(tls, "X25519:P-256:P-384:P-521:X448") == 1 &&
+                         SSL_CTX_set1_sigalgs_list(tls, own.c_str()) == 1 &&
+                         SSL_CTX_set1_client_sigalgs_list(tls, of_clients.c_str()) == 1,
+                     "select the TLS algorithms");
 }
 
 static kafka::TlsSpec with_listener_settings(kafka::TlsSpec spec, kafka::ListenerTlsSpec const& own)
@@ -96,21 +120,24 @@ void BrokerTls::configure(Listener& listener, kafka::TlsSpec const& spec)
     listener.context.reset(SSL_CTX_new_ex(library_.context(), nullptr, TLS_server_method()));
     SSL_CTX* const tls = listener.context.get();
     openssl::require(tls != nullptr, "create a TLS context");
-    // Java still accepts SHA-1 signatures and short keys, so old test suites have them.
+    // Java still accepts SHA-1 certificates and short keys, so old test suites have them.
     SSL_CTX_set_security_level(tls, 0);
     Certificates const& chain = listener.identity.chain;
-    if (SSL_CTX_use_certificate(tls, chain[0].get()) != 1 ||
-        SSL_CTX_use_PrivateKey(tls, listener.identity.key.get()) != 1)
+    EVP_PKEY* const key = listener.identity.key.get();
+    enable_java_algorithms(tls, key);
+    // DSA is the default of Java 8's keytool. The file's other listeners can still be used.
+    if (bool const is_dsa = EVP_PKEY_is_a(key, "DSA") == 1; is_dsa || has_unsupported_curve(key)) {
+        fmt::print(stderr,
+                   "odradek: warning: the broker's key is {}, so every TLS handshake with it "
+                   "fails; create an RSA key, or an EC key on P-256\n",
+                   is_dsa ? "a DSA key, which is not served" : "on a curve that Java lacks");
+        return;
+    }
+    if (SSL_CTX_use_certificate(tls, chain[0].get()) != 1 || SSL_CTX_use_PrivateKey(tls, key) != 1)
         throw UserError{ExitCode::io, spec.certificate, "cannot be used: " + openssl::take_error(),
                         "use an RSA or EC key, or omit the certificate to generate one"};
     for (std::size_t i = 1; i < chain.size(); ++i)
         SSL_CTX_add1_chain_cert(tls, chain[i].get());
-    SSL_CTX_set_min_proto_version(tls, TLS1_2_VERSION);
-    // The default key of Java 8's keytool. The file's other listeners can still be used.
-    if (EVP_PKEY_is_a(listener.identity.key.get(), "DSA") == 1)
-        fmt::print(stderr,
-                   "odradek: warning: the broker's key is a DSA key, which is not served, so "
-                   "every TLS handshake with it fails; create an RSA or EC key\n");
     SSL_CTX_set_mode(tls, SSL_MODE_RELEASE_BUFFERS | SSL_MODE_NO_AUTO_CHAIN);
     // Tickets and cached sessions contain the real time.
     SSL_CTX_set_options(tls, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION);

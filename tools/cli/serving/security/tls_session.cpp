@@ -68,7 +68,9 @@ std::string TlsSession::describe_failure() const
         return fmt::format("rejected the brokers' certificate ({}); let it trust {} or {}, and "
                            "connect to a host that the certificate names",
                            reason, tls_ca_file, tls_trust_store_file);
-    return fmt::format("failed in TLS ({}); the brokers accept TLS 1.2 and 1.3", reason);
+    return fmt::format("failed in TLS ({}); the brokers accept TLS 1.2 and 1.3, with ECDHE and "
+                       "without SHA-1 in handshake signatures",
+                       reason);
 }
 
 void TlsSession::encrypt(std::string_view plaintext)
