@@ -164,7 +164,7 @@ offline_outputs(NamedSubject const& subject, RunResult const& result, Scenario c
         for (PartitionResult const& partition : result.partitions)
             if (partition.controller.leader == no_broker &&
                 std::ranges::count(declared_outputs(workload),
-                                   topic_of_partition_name(partition.name)) != 0)
+                                   topic_of_partition(partition.name)) != 0)
                 places.push_back({partition.name, {}});
     }
     return places;

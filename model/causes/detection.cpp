@@ -73,7 +73,7 @@ std::vector<TopicPartition> partitions_used_by(NamedSubject const& subject, RunR
                 topics.insert(declared.begin(), declared.end());
     std::vector<TopicPartition> used;
     for (PartitionResult const& partition : result.partitions)
-        if (topics.contains(topic_of_partition_name(partition.name)))
+        if (topics.contains(topic_of_partition(partition.name)))
             used.push_back(partition.controller.partition);
     return used;
 }
@@ -352,7 +352,7 @@ Detection IncidentWatch::finish(RunResult const& result)
     detection.evidence = std::move(all.evidence);
     detection.names = cluster_.names();
     for (LocatedViolation& found : detection.violations) {
-        found.subject = failure_subject(found.violation, topic_of_partition_name(found.partition),
+        found.subject = failure_subject(found.violation, topic_of_partition(found.partition),
                                         result, cluster_.scenario());
         if (has_trait(found.violation.name, Law::failed_work))
             found.used = partitions_used_by(found.subject, result, cluster_.scenario());

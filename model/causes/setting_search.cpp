@@ -289,9 +289,8 @@ SearchedFailure searched_failure(Finding const& finding, RunResult& result,
          .bound = finding.bound},
         finding.key()};
     if (failure.violation)
-        failure.subject =
-            failure_subject(result.violations[*failure.violation],
-                            topic_of_partition_name(failure.partition), result, scenario);
+        failure.subject = failure_subject(result.violations[*failure.violation],
+                                          topic_of_partition(failure.partition), result, scenario);
     else if (failure.bound)
         failure.subject.workload = scenario.expect.metrics[*failure.bound].workload;
     else if (Notice const* const notice = notice_of_failure(failure, result))

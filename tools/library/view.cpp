@@ -9,6 +9,7 @@
 
 #include "model/analysis/view/health.h"
 #include "model/analysis/view/replicas.h"
+#include "model/base/protocol/internal_topics.h"
 #include "model/base/text/spelling.h"
 #include "model/cluster/group_view.h"
 #include "model/cluster/outcome/cluster_end.h"
@@ -267,7 +268,7 @@ std::vector<View::Partition> View::partitions(Topics topics) const
 {
     std::vector<Partition> all;
     for (auto const& topic : read_image(*source_).topics())
-        if (topics == Topics::all || !topic.name().starts_with("__"))
+        if (topics == Topics::all || !kafka::is_system_topic(topic.name()))
             for (int i = 0; i < topic.partition_count(); ++i)
                 if (is_initialized(topic.partition(i)))
                     all.push_back(partition_value(topic.name(), i, topic.partition(i)));

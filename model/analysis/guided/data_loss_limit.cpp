@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/base/protocol/internal_topics.h"
 #include "model/cluster/faults/chaos_budget.h"
 #include "model/cluster/steps/selection.h"
 #include "model/kafka/controller/decision.h"
@@ -66,7 +67,7 @@ bool needs_exclusive_loss(Situation const& cluster, bool timeline_stops_brokers)
                                           : by_default;
         if (effective_min_isr(image, fallback, name, partition.replicas.size()) < 2) {
             is_protected = false;
-            has_unsafe_topic = has_unsafe_topic || !name.starts_with("__");
+            has_unsafe_topic = has_unsafe_topic || !is_system_topic(name);
         }
     });
     return !is_protected && !has_unsafe_topic;
@@ -125,8 +126,8 @@ bool DataLossLimit::disturbs_deletion(Move const& fault, Move const& deletion,
     return deletion.action.verb == Verb::delete_records &&
            fault.at < deletion.at + propagation_time &&
            deletion.at < fault.end() + recovery_time_ &&
-           std::ranges::any_of(fault.impact.touched,
-                               [&](NodeId node) { return roster.is_server(node); });
+           std::ranges::any_of(
+               fault.impact.touched, [&](NodeId node) { return roster.is_server(node); });
 }
 
 bool DataLossLimit::allows(Move const& move, std::vector<Move> const& earlier,

@@ -5,6 +5,7 @@
 
 #include "model/analysis/guided/targets.h"
 #include "model/base/config/client_config.h"
+#include "model/base/protocol/internal_topics.h"
 #include "model/cluster/deed.h"
 #include "model/cluster/process.h"
 #include "model/cluster/steps/selection.h"
@@ -219,7 +220,7 @@ public:
         std::string const topic = cluster_.image().topic(id->topic)->name();
         Partition const* const leader =
             cluster_.replica(cluster_.image().partition(*id)->leader, *id);
-        if (!is_declared(topic) || topic.starts_with("__") || leader == nullptr ||
+        if (!is_declared(topic) || is_system_topic(topic) || leader == nullptr ||
             !leader->topic().cleanup_policy.deletes ||
             leader->log().high_watermark() <= leader->log().start())
             return std::nullopt;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/base/protocol/internal_topics.h"
 #include "model/cluster/process.h"
 #include "model/kafka/replica/partition.h"
 
@@ -106,7 +107,7 @@ Nodes Targets::clients() const
 Nodes Targets::coordinator() const
 {
     std::vector<TopicView> topics = cluster.image().topics();
-    std::erase_if(topics, [](TopicView const& topic) { return !topic.name().starts_with("__"); });
+    std::erase_if(topics, [](TopicView const& topic) { return !is_system_topic(topic.name()); });
     return topics.empty() ? Nodes{} : leader_of(draw_partition(topics, cluster, random));
 }
 

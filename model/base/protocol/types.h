@@ -5,6 +5,7 @@
 #include <compare>
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "model/base/protocol/directory_id.h"
@@ -62,6 +63,11 @@ struct TopicPartition {
     constexpr auto operator<=>(TopicPartition const&) const = default;
 };
 DESCRIBE(TopicPartition, topic, partition)
+// "orders" for "orders-0".
+inline std::string topic_of_partition(std::string_view partition)
+{
+    return std::string{partition.substr(0, partition.rfind('-'))};
+}
 // For searches. These ascend as partitions do, of which none has a number below 0.
 constexpr std::uint64_t in_one_word(TopicPartition id)
 {

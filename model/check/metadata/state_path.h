@@ -16,15 +16,22 @@ struct StatePath {
 
     explicit StatePath(std::string_view path)
     {
-        constexpr std::string_view suffix = "/state";
         std::string const prefix = TopicZNode::parent() + "/";
-        if (!path.starts_with(prefix) || !path.ends_with(suffix))
+        if (!path.starts_with(prefix))
             return;
-        path.remove_prefix(prefix.size());
-        path.remove_suffix(suffix.size());
-        topic = path.substr(0, path.find('/'));
-        std::string_view const number = path.substr(path.rfind('/') + 1);
-        std::from_chars(number.data(), number.data() + number.size(), partition);
+        std::string_view const below = path.substr(prefix.size());
+        std::string_view const name = below.substr(0, below.find('/'));
+        std::string_view rest = below.substr(name.size());
+        constexpr std::string_view partitions = "/partitions/";
+        if (!rest.starts_with(partitions))
+            return;
+        rest.remove_prefix(partitions.size());
+        std::int32_t number = -1;
+        auto const parsed = std::from_chars(rest.data(), rest.data() + rest.size(), number);
+        if (std::string_view(parsed.ptr, rest.data() + rest.size()) != "/state")
+            return;
+        topic = name;
+        partition = number;
     }
 };
 

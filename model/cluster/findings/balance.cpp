@@ -92,7 +92,7 @@ private:
         };
         std::map<std::string, bool> is_unfinished;
         for (AvailabilityResult::OfPartition const& partition : result().availability.partitions) {
-            std::string const topic = partition.name.substr(0, partition.name.rfind('-'));
+            std::string const topic = topic_of_partition(partition.name);
             if (auto const*& known = longest[topic];
                 known == nullptr || rank(partition) > rank(*known))
                 known = &partition;

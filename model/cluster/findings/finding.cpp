@@ -18,7 +18,7 @@ Finding& Finding::operator=(Finding const& other) = default;
 Finding& Finding::operator=(Finding&& other) noexcept = default;
 Finding::~Finding() = default;
 
-std::string Finding::topic() const { return partition.substr(0, partition.rfind('-')); }
+std::string Finding::topic() const { return topic_of_partition(partition); }
 
 std::string Finding::subject_name() const
 {

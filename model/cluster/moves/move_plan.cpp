@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/base/protocol/internal_topics.h"
 #include "model/cluster/process.h"
 #include "model/cluster/steps/admin_steps.h"
 #include "model/kafka/broker/moves/move_service.h"
@@ -51,7 +52,7 @@ std::vector<Movable> movable(MoveReplicaDetails const& details, std::vector<Node
             if (replica == nullptr)
                 continue;
             // A random choice skips the unused partitions of internal topics.
-            if (details.topic.empty() && !details.from && replica->name().starts_with("__") &&
+            if (details.topic.empty() && !details.from && is_system_partition(replica->name()) &&
                 replica->empty())
                 continue;
             std::uint32_t const source = replica->files().directory;

@@ -49,7 +49,7 @@ NamedSubject failure_subject(ExpectationResult::Shortfall const& place, Scenario
 {
     NamedSubject subject = subject_of_owner(place.group, scenario);
     if (!place.partition.empty())
-        subject.topic = topic_of_partition_name(place.partition);
+        subject.topic = topic_of_partition(place.partition);
     return subject;
 }
 

@@ -8,12 +8,6 @@
 
 namespace odradek::kafka {
 
-// "orders" for "orders-0".
-inline std::string topic_of_partition_name(std::string const& partition)
-{
-    return partition.substr(0, partition.rfind('-'));
-}
-
 // `topic` is that of the violation's partition, or empty.
 NamedSubject failure_subject(check::Violation const& violation, std::string const& topic,
                              RunResult const& result, Scenario const& scenario);

@@ -20,9 +20,7 @@ std::string_view directory_in(std::string_view path)
     if (slash == std::string_view::npos)
         return {};
     std::string_view const name = path.substr(0, slash);
-    return name.starts_with(metadata_topic_name) || name.find('/') != std::string_view::npos
-               ? std::string_view{}
-               : name;
+    return topic_of_partition(name) == metadata_topic_name || name.contains('/') ? "" : name;
 }
 
 // The partition's offset in a checkpoint file, if it has an entry.

@@ -106,7 +106,7 @@ DeleteRecordsStatus ReplicaManager::delete_records(ReplicaContext const& at,
     }
     Partition& partition = *partitions_.at(slot);
     std::string_view const name = partition.name();
-    if (is_internal_topic_name(name.substr(0, name.rfind('-')))) {
+    if (is_internal_topic_name(topic_of_partition(name))) {
         status.response.error = Error::invalid_topic_exception;
         return status;
     }

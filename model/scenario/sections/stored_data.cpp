@@ -7,6 +7,7 @@
 
 #include "model/base/config/client_config.h"
 #include "model/base/config/server_config.h"
+#include "model/base/protocol/internal_topics.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/named_subject.h"
@@ -138,7 +139,7 @@ private:
         bool compacts = config_->cleanup_policy.compacts;
         for (auto const& [id, overrides] : scenario_.cluster.broker_config)
             compacts |= initial_topic_config(scenario_, topic_, id)->cleanup_policy.compacts;
-        if (topic_.name.starts_with("__"))
+        if (is_system_topic(topic_.name))
             refuse("an internal topic", "rename the topic");
         if (compacts)
             refuse("compaction", "set cleanup.policy to delete");

@@ -11,6 +11,7 @@
 #include "model/base/observations/clients.h"
 #include "model/base/observations/controller.h"
 #include "model/base/observations/groups.h"
+#include "model/base/protocol/internal_topics.h"
 #include "model/base/record_bytes/control_record.h"
 #include "model/cluster/cluster.h"
 
@@ -44,7 +45,7 @@ public:
                   fmt::format(R"("sent":{})", result.clients[client].records_sent));
         for (kafka::check::PartitionEnd const& partition : end.partitions) {
             kafka::TopicPartition const id = partition.partition;
-            if (names_.topic(id.topic).starts_with("__"))
+            if (kafka::is_system_topic(names_.topic(id.topic)))
                 continue;
             if (auto const* const leader = end.replica(id, partition.leader)) {
                 write_log(*leader, leader->high_watermark);

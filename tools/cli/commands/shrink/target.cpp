@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/base/protocol/internal_topics.h"
+
 namespace odradek::cli {
 
 namespace {
@@ -11,7 +13,7 @@ kafka::FindingKey key_without_subject(kafka::Finding const& finding)
 {
     kafka::FindingKey key{finding.kind, finding.name};
     if (!finding.partition.empty())
-        key.topic = finding.partition.starts_with("__") ? "internal" : "user";
+        key.topic = kafka::is_system_partition(finding.partition) ? "internal" : "user";
     return key;
 }
 
@@ -69,10 +71,10 @@ std::optional<kafka::shrink::Spot> spot_of(ShrinkTarget const& target, RunRecord
 {
     for (kafka::PartitionResult const& partition : record.result.partitions) {
         if ((partition.name != target.partition && partition.name != target.unreached_in) ||
-            partition.name.starts_with("__"))
+            kafka::is_system_partition(partition.name))
             continue;
         kafka::shrink::Spot spot;
-        spot.topic = partition.name.substr(0, partition.name.rfind('-'));
+        spot.topic = kafka::topic_of_partition(partition.name);
         spot.partition = partition.controller.partition.partition;
         for (kafka::BrokerId const id : partition.controller.replicas)
             spot.replicas.push_back(id.value);

@@ -78,7 +78,7 @@ bool concerns_only_outputs(Symptom const& symptom, Subject const& subject)
     return !symptom.partitions.empty() && symptom.internal_topic.empty() && symptom.cause &&
            !is_known_bug(*symptom.cause) &&
            std::ranges::all_of(symptom.partitions, [&](std::string const& partition) {
-               return subject.outputs.contains(topic_of_partition(partition));
+               return subject.outputs.contains(kafka::topic_of_partition(partition));
            });
 }
 

@@ -440,7 +440,7 @@ std::set<std::string> Exploration::topics_of(Finding const& finding) const
     std::set<std::string> topics;
     if (!finding.is_searched())
         for (std::string const& partition : finding.symptom.partitions)
-            topics.insert(topic_of_partition(partition));
+            topics.insert(kafka::topic_of_partition(partition));
     for (std::size_t const i : finding.classes)
         topics.insert(classes[i].topics.begin(), classes[i].topics.end());
     return topics;

@@ -24,7 +24,7 @@ using Source = kafka::Finding::Source;
 
 bool belongs_to_topics(std::string const& partition, std::set<std::string> const& topics)
 {
-    return topics.contains(topic_of_partition(partition));
+    return topics.contains(kafka::topic_of_partition(partition));
 }
 
 // Lost commits and transaction states show only in the partitions of the user's topics.
@@ -149,11 +149,6 @@ std::string internal_topic_of_cause(std::string const& cause)
             if (cause == prefix + setting)
                 return topic;
     return {};
-}
-
-std::string topic_of_partition(std::string const& partition)
-{
-    return partition.substr(0, partition.rfind('-'));
 }
 
 AcceptedFailures accepted_in(RunRecord const& run)

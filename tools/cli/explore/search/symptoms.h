@@ -97,7 +97,6 @@ void add_accepted(AcceptedFailures& total, AcceptedFailures const& more);
 
 // Empty unless the cause is a weak setting of an internal topic.
 std::string internal_topic_of_cause(std::string const& cause);
-std::string topic_of_partition(std::string const& partition);
 
 // Loss, duplicates and outages count only in `topics`.
 std::vector<Symptom> select_symptoms(RunRecord const& run, std::set<std::string> const& topics,

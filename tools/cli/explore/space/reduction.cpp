@@ -10,6 +10,7 @@
 
 #include "model/base/config/client_config.h"
 #include "model/base/config/server_config.h"
+#include "model/base/protocol/internal_topics.h"
 #include "model/base/text/name_pattern.h"
 #include "model/cluster/findings/balance.h"
 #include "model/scenario/extensions.h"
@@ -150,7 +151,7 @@ void remove_dangling_references(kafka::Scenario& scenario, std::string const& to
     for (auto* const entries : {&scenario.expect.allow, &scenario.expect.allow_causes})
         std::erase_if(*entries, [&](kafka::Allow const& allow) {
             return kafka::names_unknown_client(allow, scenario) ||
-                   (!allow.topic.empty() && !allow.topic.starts_with("__") &&
+                   (!allow.topic.empty() && !kafka::is_system_topic(allow.topic) &&
                     std::ranges::count(scenario.topics, allow.topic, &kafka::Topic::name) == 0);
         });
     if (!scenario.expect.metrics.empty() || !scenario.expect.final_states.empty() ||

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "model/base/config/values.h"
+#include "model/base/protocol/internal_topics.h"
 #include "tools/cli/importer/merge/key_support.h"
 #include "tools/cli/importer/merge/precedence.h"
 #include "tools/cli/importer/merge/stages.h"
@@ -115,13 +116,14 @@ void check_internal_topics(Merge& merge)
         if (auto const topic = merge.topics.extract(internal.name))
             check_internal_settings(internal, topic.mapped().settings, merge);
     for (auto const& [name, topic] : merge.topics)
-        if (is_kafka_internal(name)) {
+        if (kafka::is_system_topic(name)) {
             std::string const reason = "this internal topic is not simulated";
             merge.ledger.add({topic.origin, Note::Kind::ignored, name, reason});
             for (Setting const& setting : topic.settings)
                 merge.ledger.ignore(setting, reason);
         }
-    std::erase_if(merge.topics, [](auto const& entry) { return is_kafka_internal(entry.first); });
+    std::erase_if(merge.topics,
+                  [](auto const& entry) { return kafka::is_system_topic(entry.first); });
 
     std::string const offsets_factor = "offsets.topic.replication.factor";
     fit_to_brokers("transaction.state.log.replication.factor", plan);

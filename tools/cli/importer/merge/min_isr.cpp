@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "model/base/config/values.h"
+#include "model/base/protocol/internal_topics.h"
 #include "tools/cli/importer/merge/precedence.h"
 #include "tools/cli/importer/merge/stages.h"
 
@@ -32,7 +33,7 @@ void plan_default_min_isr(Merge& merge)
     std::optional<Setting> of_offsets;
     for (auto const& [name, topic] : merge.topics) {
         bool const has_offsets = name == "__consumer_offsets";
-        if (is_kafka_internal(name) && !has_offsets)
+        if (kafka::is_system_topic(name) && !has_offsets)
             continue;
         Ledger unused;  // Later stages record these settings in the real ledger.
         Config const config = resolve_settings(group_by_key(topic.settings)[min_isr_key],

@@ -5,6 +5,7 @@
 
 #include "model/base/config/check_storage.h"
 #include "model/base/config/server_config.h"
+#include "model/base/protocol/internal_topics.h"
 #include "model/cluster/outcome/amount_text.h"
 #include "tools/cli/importer/merge/precedence.h"
 #include "tools/cli/importer/merge/stages.h"
@@ -37,7 +38,7 @@ public:
             for (auto const& entry : listed)
                 replicas.push_back(entry.second);
             auto const topic = std::ranges::find(plan_.topics, name, &PlannedTopic::name);
-            if (is_kafka_internal(name))
+            if (kafka::is_system_topic(name))
                 omit(replicas, {});
             else if (topic == plan_.topics.end())
                 omit(replicas, "the scenario does not have this topic; add its description");
@@ -96,9 +97,8 @@ private:
             size = std::max(size, replica->bytes);
         }
         topic.record_bytes = mean_record_bytes(topic.name, sizes, replicas.front()->origin);
-        if (topic.name.starts_with("__") || has_share_group(merge_.facts))
-            return omit(replicas, "stored data is not simulated with share groups or in topics "
-                                  "whose names begin with __");
+        if (has_share_group(merge_.facts))
+            return omit(replicas, "stored data is not simulated with share groups");
         if (std::ranges::all_of(sizes, [](std::int64_t size) { return size == 0; }))
             return;
         constexpr sim::Duration week{7 * 86'400'000'000'000};

@@ -141,11 +141,4 @@ std::map<std::string, TopicRecord> combine_topics(Facts const& facts, Ledger& le
     return topics;
 }
 
-bool is_kafka_internal(std::string_view topic)
-{
-    return topic == "__consumer_offsets" || topic == "__transaction_state" ||
-           topic == "__share_group_state" || topic == "__cluster_metadata" ||
-           topic == "__remote_log_metadata";
-}
-
 }  // namespace odradek::importer

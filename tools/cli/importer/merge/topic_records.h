@@ -28,7 +28,4 @@ struct TopicRecord {
 
 std::map<std::string, TopicRecord> combine_topics(Facts const& facts, Ledger& ledger);
 
-// True if Kafka creates the topic itself. Other names can start with `__` too.
-bool is_kafka_internal(std::string_view topic);
-
 }  // namespace odradek::importer

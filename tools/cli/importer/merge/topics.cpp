@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "model/base/config/values.h"
+#include "model/base/protocol/internal_topics.h"
 #include "model/scenario/selector.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/importer/merge/precedence.h"
@@ -202,7 +203,7 @@ private:
             // A client needs this topic, so keep it even if --topics omits it.
             if (auto const needed = merge_.topics.extract(name))
                 add_described(name, needed.mapped());
-            else if (!is_kafka_internal(name))
+            else if (!kafka::is_system_topic(name))
                 add_undescribed({.name = name,
                                  .origin = origin,
                                  .assumed = "a client uses this topic, but no input describes it"});

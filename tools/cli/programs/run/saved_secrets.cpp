@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "model/base/process/names.h"
+#include "model/base/protocol/internal_topics.h"
 #include "model/serving/programs/committed_records.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/serving/security/env_secrets.h"
@@ -26,7 +27,7 @@ static void add_secret_places(std::string_view text, std::string const& place,
 static void find_secrets_in_topics(kafka::Cluster const& cluster, std::set<std::string>& found)
 {
     for (std::string const& topic : cluster.names().topics())
-        if (!topic.empty() && !topic.starts_with("__"))
+        if (!topic.empty() && !kafka::is_system_topic(topic))
             kafka::serving::visit_committed_records(
                 cluster, topic, [&](std::int32_t, kafka::RecordInFile const& record) {
                     std::string text = record.key.value_or("") + ";" + record.value.value_or("");

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/base/process/names.h"
+#include "model/base/protocol/internal_topics.h"
 #include "model/base/text/encodings.h"
 #include "model/base/text/utf8.h"
 #include "model/cluster/external/gateway.h"
@@ -33,8 +34,7 @@ static void add_decoded_member(std::string& line, char const* name, std::string 
         return;
     if (json.starts_with("\xef\xbb\xbf"))
         json.erase(0, 3);
-    std::ranges::replace_if(
-        json, [](char c) { return c == '\n' || c == '\r'; }, ' ');
+    std::ranges::replace_if(json, [](char c) { return c == '\n' || c == '\r'; }, ' ');
     line.insert(line.size() - 1, fmt::format(",\"{}\":{}", name, json));
 }
 
@@ -42,7 +42,7 @@ void write_topic_files(kafka::Cluster const& cluster, std::string const& directo
 {
     using Json = nlohmann::ordered_json;
     for (std::string const& topic : cluster.names().topics()) {
-        if (topic.empty() || topic.starts_with("__"))
+        if (topic.empty() || kafka::is_system_topic(topic))
             continue;
         std::string lines;
         kafka::serving::RecordDecoder const decoder(cluster.scenario(), topic);

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/protocol/internal_topics.h"
 #include "model/base/protocol/remote_log_metadata.h"
 #include "model/base/record_bytes/batch_reader.h"
 #include "model/check/transactions/fates.h"
@@ -212,7 +213,7 @@ kafka::check::ReplicaEnd ClusterOnDisk::replica(ReplicaTails::Changes const& log
     if (tiered)
         add_remote_records(log, records, replica);
     replica.log_end = kafka::Offset{log.start};
-    bool const internal = log.partition.topic.starts_with("__");
+    bool const internal = kafka::is_system_topic(log.partition.topic);
     for (std::string const& bytes : log.batches) {
         auto const batch = kafka::BatchReader(bytes).next();
         for (kafka::BatchRef& record : records.records_of(*batch, partition, internal))

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "model/base/protocol/internal_topics.h"
 #include "tools/cli/real/logs/file_state.h"
 
 namespace odradek::cli {
@@ -65,7 +66,7 @@ std::vector<ReplicaTails::Changes> ReplicaTails::poll(std::set<std::string> cons
         if (thorough)
             list_replicas(server, result);
         for (auto& [folder, replica] : server.replicas) {
-            if (!thorough && replica.name.topic.starts_with("__"))
+            if (!thorough && kafka::is_system_topic(replica.name.topic))
                 continue;
             Changes changes;
             changes.end_before = replica.log.end();

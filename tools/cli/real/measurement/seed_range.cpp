@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "model/analysis/view/nodes.h"
+#include "model/base/protocol/internal_topics.h"
 #include "model/cluster/cluster.h"
 #include "model/cluster/making/zookeeper_servers.h"
 #include "tools/cli/host/jobs.h"
@@ -86,7 +87,7 @@ static SimulatedRun simulate(std::shared_ptr<kafka::Scenario const> const& scena
         for (auto const& partition : run.record.result.availability.partitions)
             run.without_leader[partition.name] = partition.outages.leaderless.longest;
         std::erase_if(run.without_leader,
-                      [](auto const& entry) { return entry.first.starts_with("__"); });
+                      [](auto const& entry) { return kafka::is_system_partition(entry.first); });
     });
     return run;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/base/catalog/vocabulary.h"
+#include "model/base/protocol/internal_topics.h"
 
 namespace odradek::cli {
 
@@ -12,11 +13,11 @@ void WithoutLeader::sample_partitions(sim::Instant now, kafka::MetadataImage con
     std::map<kafka::BrokerId, bool> serving;
     for (kafka::BrokerRegistration const& broker : image.brokers())
         serving[broker.id] = is_serving(broker.id);
-    image.for_each_partition(
-        [&](kafka::TopicPartition partition, kafka::PartitionRegistration const& registration) {
-            if (std::string const name = image.name_of(partition); !name.starts_with("__"))
-                sample(now, name, serving[registration.leader]);
-        });
+    image.for_each_partition([&](kafka::TopicPartition partition,
+                                 kafka::PartitionRegistration const& registration) {
+        if (std::string const name = image.name_of(partition); !kafka::is_system_partition(name))
+            sample(now, name, serving[registration.leader]);
+    });
     // A topic that is deleted and created again starts afresh.
     std::erase_if(states_, [&](auto const& entry) {
         return !image.topic(std::string_view(entry.first).substr(0, entry.first.rfind('-')));

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/base/protocol/internal_topics.h"
 #include "model/base/record_bytes/batch_reader.h"
 #include "sim/trace/describe.h"
 #include "tools/cli/real/logs/group_record.h"
@@ -45,8 +46,6 @@ std::string trace_line_of(kafka::Observation const& observation, kafka::Names co
         return change_text(*change, names);
     return {};
 }
-
-bool is_internal(std::string const& topic) { return topic.starts_with("__"); }
 
 }  // namespace
 
@@ -167,7 +166,7 @@ bool Journal::Facts::try_add(ReplicaChanges const& replica_changes)
                 for (kafka::Observation& observation : transaction_coordinators.state_changes_in(
                          log.broker, log.partition.partition, *batch))
                     add_observation(now, since, std::move(observation));
-    if (is_internal(log.partition.topic))
+    if (kafka::is_system_topic(log.partition.topic))
         return true;
     for (std::string const& bytes : log.batches)
         if (auto const batch = kafka::BatchReader(bytes).next())

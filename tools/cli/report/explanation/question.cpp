@@ -6,6 +6,7 @@
 
 #include "model/analysis/explain/record_life.h"
 #include "model/analysis/explain/repeated_work.h"
+#include "model/base/protocol/internal_topics.h"
 #include "model/base/words/name.h"
 #include "tools/cli/report/explanation/course.h"
 
@@ -40,7 +41,7 @@ void add_served_subjects(kafka::explain::Prospect const& run, Question& question
 {
     kafka::RunResult const result = Cluster(run.scenario, run.seed).run();
     for (kafka::PartitionResult const& partition : result.partitions)
-        if (!partition.name.starts_with("__"))
+        if (!kafka::is_system_partition(partition.name))
             question.about.insert(subject(MatterKind::partition, partition.name));
     for (kafka::GroupResult const& group : result.groups)
         question.about.insert(subject(MatterKind::group, group.name));

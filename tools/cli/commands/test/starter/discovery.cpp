@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/protocol/internal_topics.h"
 #include "model/scenario/shapes.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/importer/application/container_files.h"
@@ -21,7 +22,7 @@ using importer::add_once;
 // with its own partition counts.
 bool is_application_topic(std::string const& topic)
 {
-    return !topic.starts_with("__") && kafka::wrong_topic_name(topic).empty() &&
+    return !kafka::is_system_topic(topic) && kafka::wrong_topic_name(topic).empty() &&
            !topic.ends_with("-changelog") && !topic.ends_with("-repartition");
 }
 
