@@ -7,8 +7,6 @@ compared instead of run. ODRADEK_UPDATE=1 copies the fenced blocks from the Engl
 their contents differ.
 """
 
-from __future__ import annotations
-
 import os
 import pathlib
 import re

@@ -1,7 +1,5 @@
 """Imports the settings of Java, librdkafka and Spring clients, and joins them with groups."""
 
-from __future__ import annotations
-
 import json
 import unittest
 from typing import Any

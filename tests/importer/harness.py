@@ -1,7 +1,5 @@
 """Runs `odradek new` on files that a test writes."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

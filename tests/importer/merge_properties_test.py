@@ -1,7 +1,5 @@
 """Generated clusters: the result follows Kafka's precedence, for any names and order of files."""
 
-from __future__ import annotations
-
 import random
 import re
 import unittest

@@ -1,7 +1,5 @@
 """The merge of several inputs into one cluster: precedence, topology, topics and options."""
 
-from __future__ import annotations
-
 import unittest
 
 from harness import ImportTest

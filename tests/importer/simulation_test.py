@@ -1,7 +1,5 @@
 """Runs imported scenarios: an unsafe cluster must not be simulated as a safe one."""
 
-from __future__ import annotations
-
 import json
 import re
 import tempfile

@@ -1,7 +1,5 @@
 """Builds the output of Kafka's tools for the importer's tests."""
 
-from __future__ import annotations
-
 import random
 
 SHARE_OFFSETS = """

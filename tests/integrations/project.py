@@ -1,11 +1,12 @@
 """A user's project outside the checkout, set up with the commands of the manual."""
+import ctypes
+import errno
 import os
 import re
 import select
 import shutil
 import signal
 import subprocess
-from contextlib import suppress
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
@@ -70,7 +71,12 @@ class Project:
         pid_file = self.folder / "server.pid"
         pid_file.unlink()
         self.shell(script, fails=True, KILL_TEST="1")
-        with suppress(ProcessLookupError), open(os.pidfd_open(int(pid_file.read_text()))) as server:
+        libc = ctypes.CDLL(None, use_errno=True)  # Not every build of Python has os.pidfd_open.
+        descriptor = libc.pidfd_open(int(pid_file.read_text()), 0)
+        if descriptor < 0:
+            assert ctypes.get_errno() == errno.ESRCH, os.strerror(ctypes.get_errno())
+            return
+        with open(descriptor) as server:
             if not select.select([server], [], [], 120)[0]:
-                signal.pidfd_send_signal(server.fileno(), signal.SIGKILL)
+                libc.pidfd_send_signal(descriptor, signal.SIGKILL, None, 0)
                 raise AssertionError("the server outlived its killed test")

@@ -8,8 +8,6 @@
 The last line is `N passed, N failed`.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -4,8 +4,6 @@ Needs Java and the jars of two releases, which `odradek run FILE --real RELEASE`
 broker's, and 4.2 or newer for the tool, because older ones cannot exclude a warm-up.
 """
 
-from __future__ import annotations
-
 import os
 import pathlib
 import signal

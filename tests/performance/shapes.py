@@ -1,7 +1,5 @@
 """Well-known effects of Kafka tuning, each checked with a few simulated runs."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from collections.abc import Callable

@@ -14,8 +14,6 @@ a verdict from the same build is not run again without --again, so the suite can
 last line is `N passed, N failed`: a scenario passes if some seed reaches the real verdict.
 """
 
-from __future__ import annotations
-
 import argparse
 import concurrent.futures
 import contextlib

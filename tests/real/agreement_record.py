@@ -3,8 +3,6 @@
 The record has one JSON object per line and is only appended to.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import json
 import pathlib

@@ -94,7 +94,7 @@ class Run:
                     ports.add(int(words[1].rsplit(":", 1)[1], 16))
         return ports
 
-    def wait_until(self, moment: Callable[["Run"], bool]) -> None:
+    def wait_until(self, moment: Callable[[Run], bool]) -> None:
         deadline = time.monotonic() + START_TIMEOUT
         while not moment(self):
             if self.program.poll() is not None or time.monotonic() > deadline:

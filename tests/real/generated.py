@@ -10,8 +10,6 @@ are recorded, but do not decide. Every attempt is appended to tests/real/generat
 command to resume it. The scenarios, reports and run folders are kept in build/agreement/.
 """
 
-from __future__ import annotations
-
 import argparse
 import concurrent.futures
 import contextlib

@@ -4,8 +4,6 @@ A number determines a scenario. Every third one has an unsafe setting or design,
 expose it; the others have safe settings and one to three random faults.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable
 from typing import Any

@@ -3,8 +3,6 @@
 Their faults overlap, last either much less or more than the timeouts, and coincide with operations.
 """
 
-from __future__ import annotations
-
 import random
 
 from generator import EARLIEST, Json, base, group, step

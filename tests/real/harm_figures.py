@@ -3,8 +3,6 @@
 Each function takes one attempt of each scenario of harm_generator.py.
 """
 
-from __future__ import annotations
-
 import textwrap
 from typing import Any
 

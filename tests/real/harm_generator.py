@@ -4,8 +4,6 @@ Four of five have an ordinary mistake, and every third has overlapping faults. T
 near the mistake, but their kinds, times and lengths are random, so the harm is not certain.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable
 

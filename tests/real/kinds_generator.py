@@ -1,7 +1,5 @@
 """Generates scenarios for each kind of fault, including those of disks, clocks and the store."""
 
-from __future__ import annotations
-
 import random
 
 from generator import EARLIEST, Json, add_safe_clients, base, group, step

@@ -1,7 +1,5 @@
 """Selects the scenarios of a pool that together reach the most rare branches of the model."""
 
-from __future__ import annotations
-
 import collections
 import random
 import re

@@ -2,6 +2,7 @@
 
 tests/applications/compose_agreement.py compares the resolved values with those of Compose itself.
 """
+import ctypes
 import json
 import os
 import random
@@ -322,7 +323,8 @@ class Clusters(ProjectCase):
         file = self.project({"a": broker("a", first), "Other_1": broker("b", second)})
         with self.serve(file) as server:
             pid = server.process.pid
-            child = os.pidfd_open(int(Path(f"/proc/{pid}/task/{pid}/children").read_text()))
+            child = ctypes.CDLL(None).pidfd_open(  # Not every build of Python has os.pidfd_open.
+                int(Path(f"/proc/{pid}/task/{pid}/children").read_text()), 0)
             self.addCleanup(os.close, child)
             server.process.kill()
             self.assertEqual(select.select([child], [], [], 120)[0], [child])

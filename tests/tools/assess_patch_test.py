@@ -1,7 +1,5 @@
 """`odradek assess --from`: the places of remedies, their patch, and the listed assumptions."""
 
-from __future__ import annotations
-
 import html
 import json
 import pathlib

@@ -1,7 +1,5 @@
 """`odradek course`: the lessons over HTTP and in the terminal."""
 
-from __future__ import annotations
-
 import contextlib
 import http.client
 import json

@@ -1,7 +1,5 @@
 """Runs that spill more data than the program keeps in memory."""
 
-from __future__ import annotations
-
 import json
 import os
 import pathlib

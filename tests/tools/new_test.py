@@ -1,7 +1,5 @@
 """`odradek new` writes a scenario from options, or from the output of Kafka's tools."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

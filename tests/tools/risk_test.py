@@ -1,7 +1,5 @@
 """`odradek risk`: comparisons of configurations, and their confidence intervals."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

@@ -1,7 +1,5 @@
 """`odradek tune` compares the performance of quiet.json under different settings."""
 
-from __future__ import annotations
-
 import csv
 import io
 

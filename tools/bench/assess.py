@@ -1,8 +1,6 @@
 #!/usr/bin/env python3
 """Measures `odradek assess` on two generated clusters. Fails if one misses its target."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 import tempfile

@@ -1,7 +1,5 @@
 """Builds the programs of this checkout and of a baseline commit."""
 
-from __future__ import annotations
-
 import pathlib
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Counts of a command's work. Unlike times, they do not depend on the machine's load."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

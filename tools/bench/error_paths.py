@@ -5,8 +5,6 @@ Both use the starter's scenario for the Spring Boot service Booking.java, with t
 options. The exit code is 1 if the table costs more than a fifth of the seeds.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Large scenarios, and scenarios in which one quantity grows."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 

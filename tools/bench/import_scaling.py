@@ -1,8 +1,6 @@
 #!/usr/bin/env python3
 """Measures `odradek new` with 1,000 and 10,000 topics. Fails if the ratio exceeds eleven."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 import tempfile

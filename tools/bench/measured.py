@@ -1,7 +1,5 @@
 """Measures the CPU time and memory of commands."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

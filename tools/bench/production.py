@@ -1,8 +1,6 @@
 #!/usr/bin/env python3
 """Measures a cluster of production size. Fails if a benchmark misses its target."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

@@ -7,8 +7,6 @@ minute without faults. Times include startup, the simulator and the run folder. 
 medians over the seeds. The exit code is 1 if a target for the wall time is missed.
 """
 
-from __future__ import annotations
-
 import argparse
 import statistics
 import sys

@@ -4,8 +4,6 @@
 Fails if a utilization differs by more than 15 % of the unscaled one.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import subprocess

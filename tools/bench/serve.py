@@ -5,8 +5,6 @@ The servers take turns, and the table shows medians. The exit code is 1 if a tar
 Needs Linux, pip and Go; the peer and the load generator are those of tests/clients/.
 """
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import json

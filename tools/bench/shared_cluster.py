@@ -5,8 +5,6 @@ Each test creates a topic, writes 20 batches, reads them, deletes the topic and 
 The cost is the server's CPU time. Needs Linux.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import statistics

@@ -6,8 +6,6 @@ A terminal gets one line that is updated, and the compiler's messages. Otherwise
 for each 10 % of the steps, and the whole log if the build fails. FOLDER.log exists meanwhile.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

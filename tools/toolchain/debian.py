@@ -65,7 +65,7 @@ class Archive:
         for package in sorted((self.folder / "cache/archives").glob("*.deb")):
             run("dpkg-deb", "--extract", package, root)
 
-    def __enter__(self) -> "Archive":
+    def __enter__(self) -> Archive:
         return self
 
     def __exit__(self, *_: object) -> None:

@@ -1,4 +1,5 @@
 """Tests as a user writes them. Many must fail: ../expectations.py has their outcomes."""
+import ctypes
 import os
 import select
 import signal
@@ -180,7 +181,7 @@ def test_program_search(monkeypatch):
 @pytest.mark.skipif("KILL_TEST" not in os.environ, reason="kills pytest")
 @options(program="./killable")
 def test_killed(kafka_cluster):
-    server = os.pidfd_open(int(Path("server.pid").read_text()))
+    server = ctypes.CDLL(None).pidfd_open(int(Path("server.pid").read_text()), 0)
     if os.fork() == 0:  # This child keeps the server's stdin open.
         select.select([server], [], [], 300)
         os._exit(0)

@@ -21,21 +21,25 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 
 
-def launcher_environment() -> dict[str, str]:
+def launcher_environment(commands: Path) -> dict[str, str]:
     # pip never shows a password prompt in its output, so sudo must not ask.
     environment = {"ODRADEK_INSTALL": "unattended", **os.environ}
     # pip's build isolation would hide Meson's own modules from Meson.
     for name in "PYTHONPATH", "PYTHONNOUSERSITE":
         environment.pop(name, None)
-    # Meson records the path of Python, and build/ outlives a virtual environment.
-    environment["PATH"] = os.pathsep.join(sorted(
-        os.get_exec_path(), key=lambda folder: os.path.exists(f"{folder}/../pyvenv.cfg")))
+    # The build uses pip's Python, because the first one on PATH may be too old.
+    (commands / "python3").symlink_to(Path(sys.executable).resolve())
+    # Meson records the paths of its tools, and build/ outlives a virtual environment.
+    environment["PATH"] = os.pathsep.join([str(commands), *sorted(
+        os.get_exec_path(), key=lambda folder: os.path.exists(f"{folder}/../pyvenv.cfg"))])
     return environment
 
 
 def build_program() -> str:
-    launcher = subprocess.run([ROOT / "tools/odradek", "--which"], env=launcher_environment(),
-                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True)
+    with tempfile.TemporaryDirectory() as commands:
+        launcher = subprocess.run([ROOT / "tools/odradek", "--which"],
+                                  env=launcher_environment(Path(commands)),
+                                  stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True)
     if launcher.returncode != 0:
         sys.exit("odradek: cannot build the program; fix the problem above and install again")
     return launcher.stdout.rstrip("\n")

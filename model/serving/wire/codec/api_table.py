@@ -19,7 +19,7 @@ class Field:
     nullable: range = range(0)
     tag: int | None = None
     default: str | None = None
-    fields: list["Field"] = field(default_factory=list)
+    fields: list[Field] = field(default_factory=list)
 
 
 @dataclass

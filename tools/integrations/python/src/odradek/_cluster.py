@@ -1,7 +1,5 @@
 """A simulated Kafka cluster for real clients, with faults, waits and a verdict."""
 
-from __future__ import annotations
-
 import json
 import sys
 import warnings

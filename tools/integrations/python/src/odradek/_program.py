@@ -1,15 +1,12 @@
 """Finds the odradek program and builds its command lines."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil
 from collections.abc import Mapping
 from pathlib import Path
-from typing import Union
 
-StrPath = Union[str, "os.PathLike[str]"]
+StrPath = str | os.PathLike[str]
 
 REMEDY = ("Set ODRADEK_PROGRAM to an odradek program of the same release as this library. "
           "In a checkout, `tools/odradek --which` builds it and prints its path.")

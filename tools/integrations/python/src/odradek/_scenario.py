@@ -1,7 +1,5 @@
 """Runs a scenario in virtual time and reads its result."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

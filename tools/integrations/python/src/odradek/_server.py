@@ -1,7 +1,5 @@
 """The process of `odradek serve --fixture`, and requests to its control API."""
 
-from __future__ import annotations
-
 import contextlib
 import http.client
 import json

@@ -3,8 +3,6 @@
 tools/library/json_lines.h describes the protocol.
 """
 
-from __future__ import annotations
-
 import atexit
 import contextlib
 import json

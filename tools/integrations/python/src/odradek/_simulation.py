@@ -1,7 +1,5 @@
 """A cluster that a test drives in virtual time, and the search for a failing seed."""
 
-from __future__ import annotations
-
 import itertools
 import json
 import os
@@ -11,7 +9,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import timedelta
 from pathlib import Path
-from typing import Any, Union
+from typing import Any
 
 from ._program import Failure, StrPath
 from ._scenario import Run, _read_run
@@ -19,9 +17,9 @@ from ._session import (Message, PropertyError, Session, SimulationError, TopicPe
                        shared_session)
 from ._view import View
 
-Duration = Union[float, str, timedelta]  # A number is in seconds.
+Duration = float | str | timedelta  # A number is in seconds.
 Property = Callable[[View], bool]
-ScenarioSource = Union[StrPath, Mapping[str, object]]
+ScenarioSource = StrPath | Mapping[str, object]
 Step = Mapping[str, object]
 
 _property_numbers = itertools.count()

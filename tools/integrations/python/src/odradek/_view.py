@@ -3,8 +3,6 @@
 The program sends the fields of each class in this order.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any

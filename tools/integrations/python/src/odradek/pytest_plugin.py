@@ -1,7 +1,5 @@
 """The pytest plugin: the `kafka_cluster` fixture, and scenario files as tests."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Generator, Iterator
 from pathlib import Path
@@ -68,7 +66,7 @@ def pytest_runtest_call(item: pytest.Item) -> None:
 
 
 @pytest.hookimpl(hookwrapper=True)
-def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
+def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any]:
     """Adds the verdict and the report to a test that failed by itself."""
     report = (yield).get_result()
     already_shown = item.stash.get(_VERDICT_FAILED, False)
