@@ -47,10 +47,12 @@ class Source(unittest.TestCase):
         self.assert_installed()
 
     def test_pip_names_the_system_packages_that_it_cannot_install(self):
-        for name, script in ("id", "echo 1000"), ("sudo", "exit 1"):
+        # The compiler has the right version, but finds no header.
+        for name, script in [("id", "echo 1000"), ("sudo", "exit 1"),
+                             ("compiler", '[ "$1" = -dumpversion ] && echo 16')]:
             (self.folder / name).write_text(f"#!/bin/sh\n{script}\n")
             (self.folder / name).chmod(0o755)
-        done = self.pip_install(self.checkout / PROJECT, status=1,
+        done = self.pip_install(self.checkout / PROJECT, status=1, CXX="compiler",
                                 PATH=f"{self.folder}:{os.environ['PATH']}")
         self.assertRegex(done.stderr, "sudo needs a password; please install .*libfmt-dev")
         self.assertNotIn("Traceback", done.stderr)

@@ -17,12 +17,15 @@ from subject import FIRST_FAILURE, OPTIONS, checkout_digest, digest, package
 class Installed(unittest.TestCase):
     """The tests that every package must pass."""
     pattern: str
-    prerequisites = []
     # The libraries that may come from the system.
     system_libraries = r"lib(c|m|dl|rt|pthread)\.so"
     machine: Host
     prefix: Path
     first_run: subprocess.CompletedProcess
+
+    @classmethod
+    def prepare(cls):
+        """Install what the package needs, outside of the measured time."""
 
     @classmethod
     def install(cls, name):
@@ -33,8 +36,7 @@ class Installed(unittest.TestCase):
     def setUpClass(cls):
         minimal = not OPTIONS.short and "chroot" not in OPTIONS.without
         cls.machine = (MinimalDebian if minimal else Host)(temporary_folder(cls.addClassCleanup))
-        for name in cls.prerequisites:
-            cls.machine.require(name)
+        cls.prepare()
         file = package(cls.pattern)
         shutil.copy(file, cls.machine.path("."))
         start = time.monotonic()
@@ -80,7 +82,7 @@ class Installed(unittest.TestCase):
     def test_real_kafka_without_java_names_the_package(self):
         done = self.odradek("run", "first-failure", "--real", "4.4.0", variables=["PATH=/none"],
                             status=74)
-        self.assertIn("default-jdk-headless", done.stderr)
+        self.assertIn("openjdk-25-jdk-headless", done.stderr)
 
     def test_serves_a_real_client(self):
         command = self.machine.as_user(self.prefix / "bin/odradek", "serve", "--port", "0", "-q",
@@ -102,6 +104,15 @@ class Installed(unittest.TestCase):
         for path in re.findall(r"=> (.*) \(0x", self.machine.run("ldd", inner).stdout):
             if not path.startswith(str(self.machine.home)):
                 self.assertRegex(path, self.system_libraries)
+
+    def test_the_cpp_runtime_and_its_licence_come_from_the_package(self):
+        inner = "/" / self.executable().relative_to(self.machine.root)
+        linked = dict(re.findall(r"(\S+) => (.*) \(0x", self.machine.run("ldd", inner).stdout))
+        for name in "libstdc++.so.6", "libgcc_s.so.1":
+            self.assertTrue(self.machine.path(linked[name]).samefile(self.file(f"lib/**/{name}")))
+        self.assertIn("GCC RUNTIME LIBRARY EXCEPTION",
+                      (self.licences() / "gcc-runtime.txt").read_text())
+        self.assertTrue((self.licences() / "licenses/GPL-3").is_file())
 
     def test_man_page_covers_every_command(self):
         page = self.file("share/man/man1/odradek.1*")
@@ -207,18 +218,23 @@ class Deb(Installed):
         self.assertTrue(self.file("include/odradek/backend_plugin.h").is_file())
         flags = call("pkg-config", f"--define-variable=prefix={self.machine.path(self.prefix)}",
                      "--cflags", "--libs", pc).stdout.split()
-        call("c++", "-std=c++20", "-x", "c++", "-", "-o", self.machine.path("example"), *flags,
+        call("c++", "-std=c++23", "-x", "c++", "-", "-o", self.machine.path("example"), *flags,
              input=re.search(r"(?s)```cpp\n(.*?)```", guide)[1])
-        self.machine.run("./example")
+        # The machine has no compiler, so the package's runtime stands in for that of the host's.
+        self.machine.run(f"LD_LIBRARY_PATH={self.prefix}/lib/odradek", "./example")
 
 
 class Wheel(Installed):
     pattern = "odradek-*-py3-none-manylinux*.whl"
-    prerequisites = ["python3-venv"]
+    python: Path
+
+    @classmethod
+    def prepare(cls):
+        cls.python = cls.machine.add_python()
 
     @classmethod
     def install(cls, name):
-        cls.machine.run("python3", "-m", "venv", "venv")
+        cls.machine.run(cls.python, "-m", "venv", "venv")
         cls.machine.run("venv/bin/pip", "install", "--no-index", name)
         return cls.machine.home / "venv"
 

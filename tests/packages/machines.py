@@ -2,6 +2,7 @@
 import os
 import shutil
 import subprocess
+import sys
 import tempfile
 from pathlib import Path
 
@@ -45,6 +46,10 @@ class Host:
     def require(self, package):
         """Does nothing: tools/test has already installed the package on the host."""
 
+    def add_python(self):
+        """Return the path of the Python that runs these tests."""
+        return Path(sys.executable).resolve()
+
     def install_deb(self, name):
         self.run("dpkg-deb", "--extract", name, ".")
         return self.home / "usr"
@@ -80,6 +85,12 @@ class MinimalDebian(Host):
         call(*self.as_root("env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "install", "-y",
                            package))
         assert not self.path("/usr/lib/gcc").exists(), f"{package} has installed a compiler"
+
+    def add_python(self):
+        """Debian's is too old, so this copies ours, which must be a self-contained installation."""
+        prefix = Path(sys.base_prefix).resolve()
+        shutil.copytree(prefix, self.path("/opt/python"), symlinks=True)
+        return "/opt/python" / super().add_python().relative_to(prefix)
 
     def install_deb(self, name):
         self.require(self.home / name)

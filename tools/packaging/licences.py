@@ -3,8 +3,8 @@
     licences.py BUILD FOLDER [TOOLCHAIN] <LIBRARIES
 
 The code comes from the shared libraries named on stdin, from the headers that the compiler read in
-the Meson build directory BUILD, and from the JavaScript in the report page. A toolchain has
-collected the licences of its own packages.
+the Meson build directory BUILD, and from the JavaScript in the report page. The compiler need not
+be a system package. A toolchain has collected the licences of its own packages.
 """
 
 import html
@@ -18,6 +18,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 FULL_TEXTS = Path("/usr/share/common-licenses")
+RUNTIME_LIBRARIES = ("libstdc++.so.6", "libgcc_s.so.1")
 INTRODUCTION = """\
 Odradek includes headers or shared libraries from the source packages of {system}
 that are listed below. NAME.txt is the copyright file of each, and licenses/ has the
@@ -25,6 +26,7 @@ texts that those files cite. On that system, `apt-get source NAME=VERSION` downl
 the source code. Bundled libraries differ only in their names and library search
 paths, and you can replace them.
 
+gcc-runtime.txt covers the C++ runtime and its headers.
 report-page.txt covers the JavaScript in HTML reports.
 
 """
@@ -34,6 +36,7 @@ below, with their origins. NAME.txt has the licence of each, and licenses/ has t
 texts that those files cite. On Debian 12, `apt-get source NAME=VERSION` downloads the
 source code of a Debian package. You can replace the bundled libraries.
 
+gcc-runtime.txt covers the C++ runtime and its headers.
 report-page.txt covers the JavaScript in HTML reports.
 
 """
@@ -50,6 +53,25 @@ def headers(build: Path) -> set[str]:
     own = (folders["source"] + "/", folders["build"] + "/")
     return {str(build / path) for path in paths if "subprojects/" in path or
             path.startswith("/") and not path.startswith(own)}
+
+
+def runtime_of_compiler(build: Path, files: set[str]) -> set[str]:
+    """Return those of the files that belong to the C++ runtime of the build's compiler."""
+    compilers = json.loads((build / "meson-info/intro-compilers.json").read_bytes())
+    compiler = compilers["host"]["cpp"]["exelist"]
+    log = subprocess.run([*compiler, "-E", "-v", "-x", "c++", os.devnull], text=True, check=True,
+                         capture_output=True, env={**os.environ, "LC_ALL": "C"}).stderr
+    searched = {Path(folder).resolve() for folder in re.findall(r"(?m)^ (/.*)$", log)}
+    folders = [folder for folder in searched if {"c++", "gcc"} & set(folder.parts)]
+    return {file for file in files if Path(file).name in RUNTIME_LIBRARIES or
+            any(map(Path(file).resolve().is_relative_to, folders))}
+
+
+def runtime_notice(libraries: set[str]) -> str:
+    names = sorted(Path(library).resolve().name for library in libraries
+                   if Path(library).name in RUNTIME_LIBRARIES)
+    text = Path(__file__).with_name("gcc-runtime.txt").read_text("utf-8")
+    return f"Files: {', '.join(names)}\n{text}"
 
 
 def owners(files: set[str]) -> set[str]:
@@ -93,8 +115,12 @@ def copy_toolchain_notices(toolchain: Path, libraries: set[str], folder: Path) -
 def collect(build: Path, folder: Path, toolchain: Path | None = None) -> None:
     libraries = set(sys.stdin.read().splitlines())
     (folder / "licenses").mkdir(parents=True)
-    readme = (copy_toolchain_notices(toolchain, libraries, folder) if toolchain else
-              copy_system_notices(headers(build) | libraries, folder))
+    if toolchain:
+        readme = copy_toolchain_notices(toolchain, libraries, folder)
+    else:
+        files = headers(build) | libraries
+        readme = copy_system_notices(files - runtime_of_compiler(build, files), folder)
+    (folder / "gcc-runtime.txt").write_text(runtime_notice(libraries), "utf-8")
     notices = b"\n".join(path.read_bytes() for path in folder.glob("*.txt"))
     for text in FULL_TEXTS.iterdir():
         if re.search(rb"\b%s(?![-.]?\d)" % re.escape(text.name.encode()), notices):

@@ -11,7 +11,6 @@ import shutil
 import subprocess
 import sys
 from pathlib import Path
-from typing import Optional
 
 from tools.manual.generate import output
 from tools.packaging.man_page import man_page
@@ -43,7 +42,7 @@ def write(path: Path, content: bytes) -> None:
     path.write_bytes(content)
 
 
-def stage(binary: str, tree: Path, toolchain: Optional[Path]) -> None:
+def stage(binary: str, tree: Path, toolchain: Path | None) -> None:
     program = binary
     if toolchain:
         program = str(tree.with_name("run-program"))

@@ -23,6 +23,6 @@ trap 'rm -rf "$work"' EXIT
 bundle=$work/odradek-bundle
 libraries "$program" >"$work/libraries"
 install -D "$program" "$bundle/lib/odradek"
-bundle_libraries "$bundle/lib/odradek" <"$work/libraries"
+bundle_libraries "$bundle/lib/odradek" . <"$work/libraries"
 ln -s lib/odradek "$bundle/odradek"
 tar -czf "$target" -C "$work" odradek-bundle

@@ -124,7 +124,7 @@ def install_librdkafka(toolchain: Toolchain, archive: Archive) -> None:
     """Its makers' build, from their wheel, contains its own TLS and finds the system's CAs."""
     run(sys.executable, "-m", "pip", "download", "--no-deps", "--only-binary", ":all:", "--dest",
         archive.folder, "--platform", f"manylinux_{GLIBC.replace('.', '_')}_{toolchain.cpu}",
-        "--python-version", "3.12", "confluent-kafka>=2.6.1")
+        "confluent-kafka")
     [path] = archive.folder.glob("*.whl")
     version = path.name.split("-")[1]
     library = toolchain.target / "lib/librdkafka.so.1"
