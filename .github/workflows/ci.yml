@@ -25,14 +25,9 @@ jobs:
           apt-get -q update
           apt-get -q install -y --no-install-recommends bzip2 ca-certificates curl git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           fetch-depth: 0 # A test reads the scenarios of released commits.
-      - uses: actions/setup-go@v5
-        with:
-          go-version-file: tests/clients/go/go.mod
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 20
+      - uses: ./.github/actions/toolchains
       - run: .ci/run

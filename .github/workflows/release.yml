@@ -30,10 +30,10 @@ jobs:
           apt-get -q update
           apt-get -q install -y --no-install-recommends bzip2 ca-certificates git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: ./.github/actions/toolchains
       - name: Compare the tag with the version
         if: github.ref_type == 'tag'
         run: |
@@ -44,7 +44,7 @@ jobs:
       - run: tools/package --arch ${{ matrix.arch }} build/packages
       - run: tools/test ${{ matrix.suite }}
       - run: mv build/packages/SHA256SUMS build/packages/SHA256SUMS.${{ matrix.arch }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages-${{ matrix.arch }}
           path: build/packages
@@ -57,7 +57,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           merge-multiple: true
       - run: cat SHA256SUMS.* >SHA256SUMS && rm SHA256SUMS.*

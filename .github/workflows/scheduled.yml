@@ -18,24 +18,18 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [sweeps, sanitizers, plain, newest, libc++, arm64, packages, clients, applications, cpython, real]
+        suite: [sweeps, sanitizers, plain, libc++, arm64, packages, clients, applications, cpython, real]
     steps:
       - name: Install Git
         run: |
           apt-get -q update
           apt-get -q install -y --no-install-recommends bzip2 ca-certificates curl git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           fetch-depth: 0 # A test reads the scenarios of released commits.
-      - uses: mamba-org/setup-micromamba@v2
-      - uses: actions/setup-go@v5
-        with:
-          go-version-file: tests/clients/go/go.mod
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 20
+      - uses: ./.github/actions/toolchains
       - name: Install MongoDB, which Debian lacks
         if: matrix.suite == 'applications'
         run: |
@@ -62,8 +56,10 @@ jobs:
       EXHIBIT_STRIDE: 1
       EXHIBIT_SEEDS: 10
     steps:
-      - uses: actions/checkout@v4
+      - run: apt-get -q update && apt-get -q install -y --no-install-recommends bzip2 ca-certificates
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - uses: ./.github/actions/toolchains
       - run: tools/odradek --which
       - run: python3 tests/verdicts/${{ matrix.test }}_test.py

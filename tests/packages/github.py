@@ -5,6 +5,7 @@ import re
 import shutil
 import unittest
 
+import yaml
 from machines import ROOT, WORK, call, temporary_folder
 from subject import add_build, copy_checkout, package
 
@@ -12,10 +13,7 @@ ACTIONLINT = "v1.7.12"
 
 
 def read_action():
-    # Debian's PyYAML is installed only for the system's Python.
-    return json.loads(call("/usr/bin/python3", "-c", "import json, sys, yaml\n"
-                           "print(json.dumps(yaml.safe_load(sys.stdin)))",
-                           input=(ROOT / "tools/action/action.yml").read_text()).stdout)
+    return yaml.safe_load((ROOT / "tools/action/action.yml").read_text())
 
 
 class Action(unittest.TestCase):
@@ -43,6 +41,8 @@ class Action(unittest.TestCase):
         for step in action["runs"]["steps"]:
             name, _, value = step.get("if", "").partition(" == ")
             if context.get(name, "") != value.strip("'"):
+                continue
+            if step.get("uses", "").startswith("mamba-org/"):
                 continue
             values = {key: context[re.fullmatch(r"\$\{\{ (\S+) }}", text)[1]]
                       for key, text in (step.get("env") or step["with"]).items()}
@@ -105,7 +105,7 @@ class Action(unittest.TestCase):
         install = {"optimize": "false", "install-only": "true"}
         self.run_job(install, status=0)
         (self.checkout / "tools/cli/app/main.cpp").write_text("")
-        self.assertIn("configuring build/release", self.run_job(install, status=70))
+        self.assertIn("GCC 16 or newer is needed", self.run_job(install, status=70))
 
     def test_bad_inputs_fail_the_job(self):
         valid = {"archive": package("*.tar.gz"), "scenarios": "leader-crash"}
@@ -128,8 +128,8 @@ class Workflows(unittest.TestCase):
         repository = temporary_folder(self.addCleanup)
         call("git", "init", repository)
         shutil.copytree(ROOT / "tools/action", repository / "odradek/tools/action")
+        shutil.copytree(ROOT / ".github", repository / ".github")
         workflows = repository / ".github/workflows"
-        shutil.copytree(ROOT / ".github/workflows", workflows)
         shutil.copy(ROOT / "tools/recipes/github-actions.yml", workflows)
         guide = (ROOT / "tools/manual/guides/ci.md").read_text()
         example = re.search(r"(?s)```yaml\n(.*?)```", guide)[1]

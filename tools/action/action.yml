@@ -44,10 +44,13 @@ runs:
         ARCHIVE: ${{ inputs.archive }}
         OPTIMIZE: ${{ inputs.optimize }}
     - if: inputs.archive == ''
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@v6
       with:
         path: ${{ steps.plan.outputs.archive }}
         key: ${{ steps.plan.outputs.key }}
+    # A build needs it to install a current compiler.
+    - if: inputs.archive == ''
+      uses: mamba-org/setup-micromamba@v3
     - id: install
       shell: bash
       run: '"$GITHUB_ACTION_PATH/steps.sh" install'
@@ -56,7 +59,7 @@ runs:
         OPTIMIZE: ${{ inputs.optimize }}
     # Saved before the run, so that a violation does not discard the build.
     - if: steps.install.outputs.built == 'true'
-      uses: actions/cache/save@v4
+      uses: actions/cache/save@v6
       with:
         path: ${{ steps.plan.outputs.archive }}
         key: ${{ steps.plan.outputs.key }}

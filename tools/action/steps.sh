@@ -42,6 +42,12 @@ step_plan() {
 
 step_install() {
   if [ ! -f "$ARCHIVE" ]; then
+    # shellcheck source=tools/setup.sh
+    . "$root/tools/setup.sh"
+    if [ -z "${CXX:-}" ] && ! has_current c++ python3; then
+      "$root/tools/toolchain/install" "$RUNNER_TEMP/odradek-toolchain"
+      PATH=$RUNNER_TEMP/odradek-toolchain/bin:$PATH
+    fi
     options=()
     if [ "$OPTIMIZE" = false ]; then
       program=$("$root/tools/odradek" --which)

@@ -5,9 +5,13 @@
 #
 # To add your scenarios, derive an image: FROM odradek:0.5.0, COPY scenarios /scenarios.
 FROM debian:bookworm AS build
-RUN apt-get update && apt-get install -y --no-install-recommends git \
+COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
+RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates git \
     && git config --global --add safe.directory /source
 COPY . /source
+# Debian's compiler and Python are too old.
+RUN /source/tools/toolchain/install /opt/toolchain
+ENV PATH=/opt/toolchain/bin:$PATH
 RUN rm -rf /source/build && /source/tools/package --only archive /packages \
     && mkdir /opt/odradek && tar -xzf /packages/*.tar.gz -C /opt/odradek --strip-components 1
 

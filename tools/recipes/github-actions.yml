@@ -19,7 +19,7 @@ jobs:
   build:
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           repository: ${{ env.ODRADEK_REPOSITORY }}
           ref: ${{ env.ODRADEK_VERSION }}
@@ -28,7 +28,7 @@ jobs:
         uses: ./odradek/tools/action
         with:
           install-only: true
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: odradek
           path: ${{ steps.odradek.outputs.archive }}
@@ -37,13 +37,13 @@ jobs:
     needs: build
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           name: odradek
       - run: tar -xzf odradek.tar.gz --one-top-level=.odradek --strip-components 1
       - run: .odradek/bin/odradek assess "$CLUSTER" --report junit=assess.xml
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: assessment
@@ -59,14 +59,14 @@ jobs:
       matrix:
         shard: [1, 2, 3, 4]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           name: odradek
       - run: tar -xzf odradek.tar.gz --one-top-level=.odradek --strip-components 1
       # Exit codes 1 and 2 are results; the merge job reports them.
       - run: .odradek/bin/odradek sweep "$SCENARIOS" --seeds 1..100 --shard ${{ matrix.shard }}/4 --out shard-${{ matrix.shard }} || [ $? -le 2 ]
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: shard-${{ matrix.shard }}
@@ -77,10 +77,10 @@ jobs:
     if: always()
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
       - run: tar -xzf odradek/odradek.tar.gz --one-top-level=.odradek --strip-components 1
       - run: .odradek/bin/odradek merge shard-1 shard-2 shard-3 shard-4 --out sweep --report junit=sweep.xml
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: sweep

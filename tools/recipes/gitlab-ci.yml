@@ -16,6 +16,7 @@ default:
 
 build:
   stage: build
+  image: { name: "mambaorg/micromamba:debian12", docker: { user: root } }
   cache:
     key: odradek-archive-bookworm-$ODRADEK_VERSION
     paths: [odradek.tar.gz]
@@ -26,6 +27,8 @@ build:
         git init -q odradek-source
         git -C odradek-source fetch -q --depth 1 "$ODRADEK_REPOSITORY" "$ODRADEK_VERSION"
         git -C odradek-source checkout -q FETCH_HEAD
+        odradek-source/tools/toolchain/install /opt/toolchain
+        export PATH="/opt/toolchain/bin:$PATH"
         odradek-source/tools/package --only archive odradek-source/build/packages
         mv odradek-source/build/packages/*.tar.gz odradek.tar.gz
       fi
