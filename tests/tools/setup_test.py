@@ -1,6 +1,9 @@
-"""tools/setup.sh respects a container's limits, and works without optional libraries."""
+"""tools/setup.sh checks versions, respects a container's limits, and needs no optional library."""
 
+import os
 import pathlib
+import re
+import shutil
 import subprocess
 import tempfile
 import unittest
@@ -8,6 +11,7 @@ import unittest
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 WITHOUT_ROOT = """
 id() { echo 1000; }
+require() { :; }
 package_manager() { echo apt-get; }
 is_there() { case $1 in cmd:sudo | $missing) false ;; esac; }
 """
@@ -60,6 +64,69 @@ class Setup(unittest.TestCase):
         ):
             done = run(f"missing={missing}{WITHOUT_ROOT}need {program}")
             self.assertEqual((done.returncode, done.stderr.split()[-1:]), (code, named.split()))
+
+
+class Requirements(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def stub(self, name, output):
+        (self.folder / name).write_text(f"#!/bin/sh\necho '{output}'\n")
+        (self.folder / name).chmod(0o755)
+
+    def test_versions_are_compared_by_their_numbers(self):
+        for command, output, is_accepted in (
+            ("python3", "Python 3.9.18", False),
+            ("python3", "Python 3.15.0rc1", True),
+            ("python3", "Python 4.0.0", True),
+            ("mvn", "Apache Maven 3.9.16 (0123abc)", False),
+            ("mvn", "Apache Maven 3.10.0", True),
+            ("go", "go version go1.26.9 linux/amd64", False),
+            ("go", "go version go1.27 linux/amd64", True),
+            ("node", "v8.17.0", False),
+            ("node", "v100.0.0", True),
+            ("node", "", False),
+            ("c++", "15.3.0", False),
+            ("c++", "16", True),
+            ("c++", "clang 19.1.7", False),
+            ("c++", "clang 22.1.8", True),
+        ):
+            with self.subTest(output):
+                self.stub(command, output)
+                done = run(f"unset CXX; PATH={self.folder}:$PATH; require {command}")
+                self.assertEqual(done.returncode == 0, is_accepted, done.stderr)
+
+    def test_the_launcher_stops_at_an_old_compiler_before_it_installs_or_builds(self):
+        (self.folder / "tools").mkdir()
+        for name in "odradek", "setup.sh":
+            shutil.copy(ROOT / "tools" / name, self.folder / "tools")
+        self.stub("old", "12")
+        done = subprocess.run(
+            [self.folder / "tools/odradek", "run", "first-run"], capture_output=True, text=True,
+            env={**os.environ, "CXX": str(self.folder / "old")}, check=False)
+        self.assertEqual(done.returncode, 70)
+        self.assertRegex(done.stderr, r"\Aodradek: GCC 16 or newer is needed.* 12; install .*\n\Z")
+
+    def test_every_file_requires_the_versions_of_the_install_page(self):
+        page = (ROOT / "tools/manual/install.md").read_text()
+        stated = dict(re.findall(r"(?m)^\| ([\w.]+)(?: \(.*\))? \| ([\d.]+) \|", page))
+        rows = map(str.split, run('echo "$requirements"').stdout.split("\n"))
+        checked = {row[2]: row[1] for row in rows if row and row[2] in stated}
+        self.assertEqual(checked, stated)
+        for name, files, pattern in (
+            ("GCC", "meson.build", r"'gcc': '(\d+)'"),
+            ("Python", "meson.build", r"'python3', version: '>=(.*?)'"),
+            ("Python", "tools/integrations/python/pyproject.toml", r'requires-python = ">=(.*)"'),
+            ("Java", "[st]*/**/pom.xml", r"<maven.compiler.release>(\d+)"),
+            ("Java", ".github/**/*.yml", r"java-version: (\d+)"),
+            ("Maven", ".github/**/*.yml", r"maven-version: (\d+\.\d+)"),
+            ("Go", "[st]*/**/go.mod", r"(?m)^go (\d+\.\d+)"),
+            ("Node.js", ".github/**/*.yml", r"node-version: (\d+)"),
+            ("Node.js", "tools/cli/report/page/package.json", r'"node": ">=(\d+)'),
+        ):
+            found = {version for file in ROOT.glob(files)
+                     for version in re.findall(pattern, file.read_text())}
+            self.assertEqual(found, {stated[name]}, files)
 
 
 if __name__ == "__main__":
