@@ -15,7 +15,7 @@ namespace odradek::supervisor {
 
 namespace {
 
-thread_local volatile std::sig_atomic_t has_shared_traps = 0;
+thread_local std::sig_atomic_t volatile has_shared_traps = 0;
 struct sigaction earlier_fault_action = {};
 
 // The faulting instruction is repeated. A real fault thus recurs, and reaches the earlier handler.
