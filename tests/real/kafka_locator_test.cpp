@@ -77,7 +77,7 @@ std::string lookup_error(std::string const& given)
 TEST_CASE("Kafka is found in the folder that it was unpacked into, and says its release")
 {
     test::TemporaryDirectory const folder;
-    Variable const java("JAVA_HOME", java_of(folder, "21.0.2"));
+    Variable const java("JAVA_HOME", java_of(folder, "26.0.2"));
     std::string const home = kafka_of(folder, "4.1.2");
     for (std::string const& given : {home, home + "/libs"}) {
         KafkaHome const found = find_kafka(given);
@@ -90,7 +90,7 @@ TEST_CASE("Kafka is found in the folder that it was unpacked into, and says its 
 TEST_CASE("a release is taken from KAFKA_HOME if it is that one")
 {
     test::TemporaryDirectory const folder;
-    Variable const java("JAVA_HOME", java_of(folder, "17.0.1"));
+    Variable const java("JAVA_HOME", java_of(folder, "25.0.1"));
     Variable const kafka("KAFKA_HOME", kafka_of(folder, "4.4.0"));
     CHECK(find_kafka("4.4.0").class_path == folder / "kafka-4.4.0/libs/*");
 }
@@ -98,7 +98,7 @@ TEST_CASE("a release is taken from KAFKA_HOME if it is that one")
 TEST_CASE("an invalid or unsupported Kafka or Java installation gets a specific error")
 {
     test::TemporaryDirectory const folder;
-    Variable const java("JAVA_HOME", java_of(folder, "17.0.1"));
+    Variable const java("JAVA_HOME", java_of(folder, "25.0.1"));
     Variable const kafka("KAFKA_HOME", "");
     CHECK(lookup_error("4.4") == "4.4 is not a full Kafka release number");
     CHECK(lookup_error("2.8.0") == "the simulator does not support Kafka 2.8.0");
@@ -109,8 +109,8 @@ TEST_CASE("an invalid or unsupported Kafka or Java installation gets a specific 
     std::string const old = kafka_of(folder, "2.8.0");
     CHECK(lookup_error(old) == "the simulator does not support Kafka 2.8.0");
     std::string const home = kafka_of(folder, "4.4.0");
-    Variable const too_old("JAVA_HOME", java_of(folder, "11.0.1"));
-    CHECK(lookup_error(home) == folder / "java-11.0.1/bin/java: Java 11 is too old");
+    Variable const too_old("JAVA_HOME", java_of(folder, "24.0.2"));
+    CHECK(lookup_error(home) == folder / "java-24.0.2/bin/java: Java 24 is too old");
     Variable const nowhere("JAVA_HOME", "");
     Variable const path("PATH", folder.path());
     CHECK(lookup_error(home) == "cannot find Java");
@@ -119,7 +119,7 @@ TEST_CASE("an invalid or unsupported Kafka or Java installation gets a specific 
 TEST_CASE("downloading an uncached release requires Maven")
 {
     test::TemporaryDirectory const folder;
-    Variable const java("JAVA_HOME", java_of(folder, "17.0.1"));
+    Variable const java("JAVA_HOME", java_of(folder, "25.0.1"));
     Variable const kafka("KAFKA_HOME", "");
     Variable const cache("XDG_CACHE_HOME", folder.path());
     Variable const path("PATH", folder.path());
@@ -129,7 +129,7 @@ TEST_CASE("downloading an uncached release requires Maven")
 TEST_CASE("an unpublished release is reported alike whether or not Maven has cached the miss")
 {
     test::TemporaryDirectory const folder;
-    Variable const java("JAVA_HOME", java_of(folder, "17.0.1"));
+    Variable const java("JAVA_HOME", java_of(folder, "25.0.1"));
     Variable const kafka("KAFKA_HOME", "");
     Variable const cache("XDG_CACHE_HOME", folder.path());
     Variable const path("PATH", folder.path());
@@ -138,24 +138,23 @@ TEST_CASE("an unpublished release is reported alike whether or not Maven has cac
         return lookup_error("4.4.9");
     };
     std::string const jar = "org.apache.kafka:kafka_2.13:jar:4.4.9";
-    for (std::string const& error :
-         {"Could not find artifact " + jar, "Failure to find " + jar + " in central was cached",
-          "Failed to execute goal\n[ERROR] " + jar +
-              " was not found in central during a previous attempt"})
+    for (std::string const& error : {"Could not find artifact " + jar,
+                                     "Failed to execute goal\n[ERROR] " + jar +
+                                         " was not found in central during a previous attempt"})
         CHECK(reported(error) == "Maven cannot find Kafka release 4.4.9");
     CHECK(reported(jar + " failed to transfer from central during a previous attempt")
               .starts_with("Maven could not download"));
 }
 
-TEST_CASE("a newer JDK compiles the cached clients for Java 17")
+TEST_CASE("a newer JDK compiles the cached clients for Java 25")
 {
     test::TemporaryDirectory const folder;
-    std::string const jdk = java_of(folder, "21.0.2");
+    std::string const jdk = java_of(folder, "26.0.2");
     Variable const java("JAVA_HOME", jdk);
     Variable const cache("XDG_CACHE_HOME", folder.path());
     write_script(jdk + "/bin/javac", "echo \"$@\" >classes/arguments");
     std::string const classes = client_program(find_kafka(kafka_of(folder, "4.4.0")));
-    CHECK(read_file(classes + "/arguments").starts_with("--release=17 "));
+    CHECK(read_file(classes + "/arguments").starts_with("--release=25 "));
 }
 
 }  // namespace odradek::tests::kafka_locator_test

@@ -17,15 +17,6 @@ namespace odradek::cli {
 
 namespace {
 
-constexpr int oldest_java = 17;  // Brokers since 4.0 need it (KIP-1013), and so do our clients.
-
-std::string java_advice()
-{
-    return fmt::format(
-        "install Java {} or newer (`default-jdk-headless` on Debian and Ubuntu), or set JAVA_HOME",
-        oldest_java);
-}
-
 // Returns 0 if the version is unknown.
 int major_version(std::string_view release)
 {
@@ -37,6 +28,13 @@ int major_version(std::string_view release)
 }
 
 }  // namespace
+
+std::string java_advice()
+{
+    return fmt::format("install JDK {0} or newer, such as `openjdk-{0}-jdk-headless` or Eclipse "
+                       "Temurin, and put it in PATH or JAVA_HOME",
+                       oldest_java);
+}
 
 std::string program_in_path(std::string const& name)
 {

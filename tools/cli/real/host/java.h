@@ -6,11 +6,16 @@
 
 namespace odradek::cli {
 
+inline constexpr int oldest_java = 25;
+
+// The remedy for a missing or old JDK.
+std::string java_advice();
+
 // Finds `java` in $JAVA_HOME, or else in PATH. Symbolic links are resolved, so that the matching
 // `javac` is in the same folder. Throws UserError if Java is missing or too old.
 std::string find_java();
 
-// The version in the installation's `release` file, such as "17.0.21". Empty if unknown.
+// The version in the installation's `release` file, such as "25.0.3". Empty if unknown.
 std::string java_release(std::string const& java);
 
 // Returns an empty string if the program is not in PATH.

@@ -24,6 +24,7 @@ using namespace sim::literals;
 
 // A Maven project with the server and Kafka's command-line tools. It excludes Connect, which
 // neither needs, and a second logging backend, which would make the choice of logger arbitrary.
+// slf4j-simple has the version of Kafka's own slf4j-api, which the client program also binds to.
 std::string maven_project(std::string const& release)
 {
     std::string exclusions = "<exclusion><groupId>org.slf4j</groupId>"
@@ -47,15 +48,13 @@ std::string maven_project(std::string const& release)
            dependency("org.slf4j", "slf4j-simple", "1.7.36") + "</dependencies>\n</project>\n";
 }
 
-// Maven words a missing artifact in three ways: the first time, and from its cache before and since
-// version 3.8.
+// Maven words a missing artifact in two ways: the first time, and from its cache.
 bool is_unpublished(std::string const& release, std::string const& log)
 {
     auto const log_contains = [&](std::string const& text) {
         return log.find(text) != std::string::npos;
     };
     return log_contains("Could not find artifact org.apache.kafka:") ||
-           log_contains("Failure to find org.apache.kafka:") ||
            log_contains(":" + release + " was not found in ");
 }
 

@@ -10,6 +10,7 @@
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/real/host/child.h"
+#include "tools/cli/real/host/java.h"
 #include "tools/cli/real/host/kafka_home.h"
 #include "tools/cli/real/host/published_kafka.h"
 
@@ -19,8 +20,8 @@ namespace {
 
 using namespace sim::literals;
 
-// The oldest Java that real runs accept: cached classes must load after a change of JDK.
-constexpr char const* class_file_release = "--release=17";
+// Cached classes must load after a change of JDK.
+std::string class_file_release() { return fmt::format("--release={}", oldest_java); }
 
 // The cache key covers the sources and the Kafka release.
 std::string folder_of_classes(KafkaHome const& home)
@@ -30,7 +31,7 @@ std::string folder_of_classes(KafkaHome const& home)
         for (char const c : text)
             hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3;
     };
-    add(class_file_release);
+    add(class_file_release());
     add(home.class_path);
     for (JavaFile const& file : client_sources()) {
         add(file.name);
@@ -46,9 +47,9 @@ void compile(KafkaHome const& home, std::string const& folder)
         throw UserError{
             ExitCode::io, javac,
             "cannot find the Java compiler, which is needed to build the client program",
-            "install a JDK: `default-jdk-headless` on Debian and Ubuntu"};
-    std::vector<std::string> command{javac, class_file_release, "-cp", home.class_path,
-                                     "-d",  "classes"};
+            java_advice()};
+    std::vector<std::string> command{javac,    class_file_release(), "-cp", home.class_path, "-d",
+                                     "classes"};
     for (JavaFile const& file : client_sources()) {
         if (file.name.starts_with("Share") && home.version < kafka::KafkaVersion{4, 1})
             continue;
