@@ -14,6 +14,7 @@ import sys
 import unittest
 
 from test import support
+from test.support import strace_helper
 
 # These classes need other protocols than TCP over IPv4 and Unix sockets.
 OTHER_PROTOCOLS = ("CAN", "ISOTP", "J1939", "RDS", "VSOCK", "Bluetooth", "TIPC", "SCTP", "UDP",
@@ -82,7 +83,9 @@ def load_suite(module: str, last_case: str) -> unittest.TestSuite:
 
 def main(module, last_case=""):
     faulthandler.enable()
-    support.use_resources, support.verbose = [], 0
+    support.use_resources, support.verbose = {}, 0
+    # The original tries strace during the import of a module, and the supervisor refuses ptrace.
+    strace_helper.requires_strace = lambda: unittest.skip("needs ptrace")
     sys.addaudithook(refuse_other_hosts)
     results = Results()
     load_suite(module, last_case).run(results)
