@@ -330,8 +330,8 @@ CASES = {
     "failing-mariadb-starter": FailingWrite("mariadb", "INSERT history"),
     "failing-redis-starter": FailingWrite("redis", "incrby"),
     "failing-mongodb-starter": FailingWrite("mongodb", "insert history"),
-    "alembic-starter": Discovery("postgresql", "SELECT id FROM orders", ALEMBIC, "alembic==1.14.0"),
-    "django-starter": Discovery("postgresql", "SELECT id FROM orders", DJANGO, "django==4.2.16"),
+    "alembic-starter": Discovery("postgresql", "SELECT id FROM orders", ALEMBIC, "alembic==1.21.0"),
+    "django-starter": Discovery("postgresql", "SELECT id FROM orders", DJANGO, "django==6.1.4"),
     "postgresql-starter": Discovery(
         "postgresql", "SELECT id FROM orders WHERE id NOT IN ('2024-01-01')"),
     "mariadb-starter": Discovery(

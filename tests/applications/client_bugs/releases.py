@@ -1,9 +1,29 @@
 """A known client bug fails on the release that has it, and passes on the release that fixed it."""
 import re
+import shutil
+import sys
 from pathlib import Path
 
 from client_bugs.catalog import BUGS
-from launch import HERE, command_of, describe, passed, require_passes
+from launch import HERE, command_of, describe, passed, require_passes, toolchains
+
+# The newest interpreter for which all the old releases of the Python clients have wheels. A wheel
+# of confluent-kafka contains the librdkafka with the bug; a build from source would not.
+OLD_PYTHON = "python3.11"
+
+
+def old_python_command(script, release):
+    """`release` is a requirement, such as "aiokafka==0.12.0"."""
+    assert shutil.which(OLD_PYTHON), f"{release} needs {OLD_PYTHON} in PATH"
+    # A version manager's wrapper script should not run in virtual time.
+    python = toolchains.output_of(OLD_PYTHON, "-c", "import sys; print(sys.executable)").strip()
+
+    def install(folder):
+        toolchains.output_of(sys.executable, "-m", "pip", "--python", python, "install",
+                             "--only-binary=:all:", "--target", folder, release)
+
+    packages = toolchains.cached(f"{OLD_PYTHON}-{release.replace('==', '-')}", [], install)
+    return ["env", f"PYTHONPATH={packages}", python, "-B", str(script)]
 
 
 class Comparison:
@@ -15,7 +35,12 @@ class Comparison:
 
     def sweep(self, launcher, version, seeds):
         """Without a version, uses the one that tests/clients pins."""
-        command = command_of(self.source, version and self.bug.package + version)
+        if not version:
+            command = command_of(self.source)
+        elif self.source.suffix == ".py":
+            command = old_python_command(self.source, self.bug.package + version)
+        else:
+            command = command_of(self.source, self.bug.package + version)
         return launcher.test(version or "current", self.scenario, [*command, *self.options], seeds,
                              "--keep-going")
 
