@@ -44,12 +44,12 @@ class Retries {
 """
 
 
-def run(**parts):
+def run(release=RELEASE, **parts):
     """The report of one broker with the topic t, and its real times in seconds."""
     scenario = {"version": 1, "name": "t", "cluster": {"brokers": {"count": 1}},
                 "topics": {"t": {}}, **parts}
     done = subprocess.run(
-        [PROGRAM, "run", "-", "--real", RELEASE, "--seeds", "2", "--format", "json"],
+        [PROGRAM, "run", "-", "--real", release, "--seeds", "2", "--format", "json"],
         input=json.dumps(scenario), stdout=subprocess.PIPE, text=True, check=False)
     report = json.loads(done.stdout)
     return report, {(one["about"], one["name"]): one["real"] / 1e9
@@ -81,6 +81,13 @@ class EndToEnd(unittest.TestCase):
         self.assertGreater(times["named", "latency max"], 6)
         self.assertGreater(times["bulk", "latency max"], 6)
         self.assertLess(times["free", "latency max"], 4)
+
+    def test_a_user_logs_in_with_a_release_that_calls_get_subject(self):
+        report, _ = run(
+            "3.9.0", run={"duration": "5s", "settle": "10s"},
+            quotas=[{"user": "alice", "config": {"producer_byte_rate": 20000}}],
+            workloads={"p": {"type": "producer", "topic": "t", "rate": "10/s", "user": "alice"}})
+        self.assertEqual(report["exitCode"], 0)
 
     def test_a_killed_producer_leaves_unknown_records(self):
         report, _ = run(

@@ -26,6 +26,7 @@ public final class Main {
         if (!bootstrap.startsWith("SASL_PLAINTEXT://"))
             return Map.of("bootstrap.servers", bootstrap);
         return Map.of("bootstrap.servers", bootstrap, "security.protocol", "SASL_PLAINTEXT",
+                      "sasl.client.callback.handler.class", PlainLogin.class.getName(),
                       "sasl.mechanism", "PLAIN", "sasl.jaas.config",
                       "org.apache.kafka.common.security.plain.PlainLoginModule required "
                           + "username=\"" + user + "\" password=\"odradek\";");
