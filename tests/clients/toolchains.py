@@ -119,8 +119,8 @@ def pinned_jars(pom=HERE / "java/pom.xml"):
 def compiled_java(sources, jars, main_class, pom=HERE / "java/pom.xml"):
     # The disabled warnings are about the jars, not about these sources.
     classes = cached("classes", [pom, *sources], lambda folder: output_of(
-        jdk_tool("javac"), f"-J{QUICK_JIT}", "-Xlint:all,-classfile,-path", "-Werror", "-proc:none",
-        "-cp", pinned_jars(pom) / "*", "-d", folder, *sources))
+        jdk_tool("javac"), f"-J{QUICK_JIT}", "--release=25", "-Xlint:all,-classfile,-path",
+        "-Werror", "-cp", pinned_jars(pom) / "*", "-d", folder, *sources))
     return [jdk_tool("java"), "-Xmx512m", "-XX:+UseSerialGC", QUICK_JIT,
             "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
             "-cp", ":".join(map(str, [*jars, classes])), main_class]

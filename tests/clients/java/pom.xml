@@ -6,12 +6,14 @@
   <version>1</version>
   <properties>
     <kafka.version>4.4.0</kafka.version>
+    <maven.compiler.release>25</maven.compiler.release>
   </properties>
   <dependencies>
+    <!-- It is first, so that its version of slf4j-api replaces Kafka's older one. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <version>1.7.36</version>
+      <version>2.0.20</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -46,7 +48,7 @@
     <dependency>
       <groupId>org.springframework.kafka</groupId>
       <artifactId>spring-kafka</artifactId>
-      <version>4.2.0</version>
+      <version>4.2.1</version>
     </dependency>
   </dependencies>
 </project>

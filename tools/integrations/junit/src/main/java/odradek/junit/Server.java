@@ -7,11 +7,9 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonPrimitive;
-import java.io.BufferedReader;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
@@ -70,11 +68,8 @@ final class Server implements AutoCloseable {
 
   /** Returns null if stdout ends or stays silent. */
   private String firstLine() {
-    var stdout = new BufferedReader(new InputStreamReader(process.getInputStream(), UTF_8));
-    var line = new FutureTask<>(stdout::readLine);
-    var reader = new Thread(line, "odradek-start");
-    reader.setDaemon(true);
-    reader.start();
+    var line = new FutureTask<>(process.inputReader(UTF_8)::readLine);
+    Thread.ofPlatform().name("odradek-start").daemon().start(line);
     try {
       return line.get(Math.max(timeout.toSeconds(), 60), TimeUnit.SECONDS);
     } catch (InterruptedException error) {

@@ -19,15 +19,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.FileSystemUtils;
 
 /** Starts the cluster of one application context. Spring caches contexts with equal instances. */
-final class SpringCluster implements ContextCustomizer {
+record SpringCluster(OdradekKafka options) implements ContextCustomizer {
   static final String BEAN = "odradekKafka";
   private static final String BROKER = "org.springframework.kafka.test.EmbeddedKafkaKraftBroker";
-
-  private final OdradekKafka options;
-
-  SpringCluster(OdradekKafka options) {
-    this.options = options;
-  }
 
   @Override
   public void customizeContext(
@@ -89,15 +83,5 @@ final class SpringCluster implements ContextCustomizer {
     return subclass.create(
         new Class<?>[] {int.class, int.class, String[].class},
         new Object[] {options.count(), options.partitions(), topics});
-  }
-
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof SpringCluster && options.equals(((SpringCluster) other).options);
-  }
-
-  @Override
-  public int hashCode() {
-    return options.hashCode();
   }
 }
