@@ -37,8 +37,10 @@ def lint_java(work):
     output = output_of(jdk_tool("java"), QUICK_JIT, "-cp", jars / "*",
                        "com.puppycrawl.tools.checkstyle.Main", "-c", "/google_checks.xml",
                        *sources("*.java"))
-    # The manual's example has one wildcard import, to stay short.
+    # The manual's example has one wildcard import, to stay short. Examples and test cases are
+    # copied into projects, so their folders here are not their packages.
     findings = [line for line in output.splitlines() if line.startswith("[")
+                and not line.endswith("[PackageDeclaration]")
                 and not ("/OrdersTest.java:" in line and line.endswith("[AvoidStarImport]"))]
     assert not findings, "\n".join(findings)
 
