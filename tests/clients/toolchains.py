@@ -42,7 +42,7 @@ def cached(name, inputs, build):
 
 
 def python(script, release=None):
-    """`release`, such as "aiokafka==0.12.0", replaces the pinned packages."""
+    """`release`, such as "django==6.1.4", replaces the pinned packages."""
     requirements = HERE / "python/requirements.txt"
     name = f"{sys.implementation.cache_tag}-{release or 'pinned'}".replace("==", "-")
     packages = cached(name, [] if release else [requirements], lambda folder: output_of(

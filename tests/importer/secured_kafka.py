@@ -39,7 +39,7 @@ def write_stores(folder: Path) -> None:
 
 
 class SecuredKafka:
-    def __init__(self, folder: Path, host: "subprocess.Popen[str]") -> None:
+    def __init__(self, folder: Path, host: subprocess.Popen[str]) -> None:
         self.folder = folder
         self.host = host
         with contextlib.ExitStack() as sockets:

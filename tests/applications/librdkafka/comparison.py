@@ -25,7 +25,7 @@ class Outcome:
     def kinds(self) -> set[str]:
         return {kind for kind, count in self.harm.items() if count}
 
-    def has_delays_of(self, real: "Outcome", slack: float = ABSOLUTE_TOLERANCE) -> bool:
+    def has_delays_of(self, real: Outcome, slack: float = ABSOLUTE_TOLERANCE) -> bool:
         return all(abs(self.delays[name] - delay)
                    <= max(RELATIVE_TOLERANCE * delay, slack)
                    for name, delay in real.delays.items())
