@@ -48,6 +48,17 @@ class Tables(Case):
         self.assertEqual([row["acks"] for row in rows], ["1", "all"])
         self.assertGreater(float(rows[0]["recordsPerSecond"]), 40)
 
+    def test_a_client_with_the_name_of_a_broker_is_not_the_busiest_broker(self):
+        client = ('/workloads/broker-9={"type": "producer", "topic": "orders", "rate": "20000/s", '
+                  '"machine": {"cores": 1}}')
+        arguments = (*LIGHT, "--set", client, "--set", '/cluster/brokers/machine={"cores": 64}',
+                     "--try", "acks=1", "--format")
+        hosts = self.loads(0, *arguments, "json")["rows"][0]["hosts"]
+        cpu = {host["name"]: host["cpu"] for host in hosts}
+        [row] = csv.DictReader(io.StringIO(self.exits(0, *arguments, "csv").stdout))
+        self.assertEqual(float(row["cpu"]), max(cpu[f"broker-{i}"] for i in (1, 2, 3)))
+        self.assertGreater(cpu["broker-9[0]"], float(row["cpu"]))
+
     def test_a_quota_that_holds_a_client_back_is_the_bottleneck(self):
         quota = '/quotas=[{"clientId": "payments", "config": {"producer_byte_rate": 100}}]'
         result = self.loads(0, *LIGHT, "--set", quota, "--try", "acks=1", "--format", "json")

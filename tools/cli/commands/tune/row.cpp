@@ -51,7 +51,8 @@ HostUse TunedRow::busiest() const
 {
     HostUse peak;
     for (HostUse const& host : hosts) {
-        if (!host.name.starts_with("broker"))
+        // A client's name ends with its index, and may begin like a broker's.
+        if (!host.name.starts_with("broker-") || host.name.ends_with(']'))
             continue;
         peak.cpu = std::max(peak.cpu, host.cpu);
         peak.network = std::max(peak.network, host.network);
