@@ -3,6 +3,7 @@ import base64
 import contextlib
 import itertools
 import json
+import os
 import socket
 import ssl
 import subprocess
@@ -10,6 +11,7 @@ import tempfile
 import unittest
 from pathlib import Path
 from random import Random
+from unittest import mock
 
 from sasl_client import SHA256, SHA512, Scram, credential, log_in
 from server import Server, odradek
@@ -213,6 +215,16 @@ class TlsTest(SecurityCase):
             self.assertEqual([one["name"] for one in response["topics"]], names)
             self.finish(server)
             self.assertFalse(Path(server.ready["security"]["caFile"]).exists())
+
+    def test_the_openssl_configuration_of_the_host_does_not_select_the_algorithms(self):
+        config = self.directory / "openssl.cnf"
+        config.write_text("openssl_conf=init\n[init]\nssl_conf=ssl\n[ssl]\nsystem_default=tls\n"
+                          "[tls]\nCiphersuites=TLS_AES_128_CCM_8_SHA256\nMaxProtocol=TLSv1.2\n")
+        with (mock.patch.dict(os.environ, OPENSSL_CONF=str(config)),
+              Server(scenario(), "--tls") as server):
+            connection = self.connect(server, trusting(server))
+            self.assertEqual(connection.socket.cipher()[:2], ("TLS_AES_256_GCM_SHA384", "TLSv1.3"))
+            self.assertEqual(produce(connection), 0)
 
     def test_the_described_listener_has_the_protocol_of_the_cluster(self):
         with Server(scenario(), "--tls", *USER) as server:

@@ -77,6 +77,8 @@ def main() -> int:
             java("start", node.file, node.cluster_id, node.jaas_file)
             real = answers_of(node)
             java("stop")
+            if seed is None:
+                assert len(set(map(str, real.values()))) == 2, "Kafka accepted all or no handshakes"
             agreeing += compare(name, node, real)
     print(f"{agreeing} of {len(seeds) + 1} files agree")
     return agreeing != len(seeds) + 1

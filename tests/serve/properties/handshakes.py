@@ -15,7 +15,8 @@ from wire_client import Connection
 
 VERSIONS = [ssl.TLSVersion.TLSv1_2, ssl.TLSVersion.TLSv1_3]
 KEYS = {"EC": EC, "RSA": "rsa:2048", "RSA_1024": "rsa:1024", "RSA_768": "rsa:768",
-        "PSS": "rsa-pss", "ED25519": "ed25519", "ED448": "ed448"} | {
+        "PSS": "rsa-pss", "PSS_768": "rsa-pss -pkeyopt rsa_keygen_bits:768",
+        "ED25519": "ed25519", "ED448": "ed448"} | {
     curve.upper(): f"ec -pkeyopt ec_paramgen_curve:{curve}"
     for curve in ("prime192v1", "secp224r1", "secp256k1", "secp384r1", "secp521r1",
                   "brainpoolP256r1")}
@@ -43,7 +44,8 @@ class HandshakeNode:
         roots = {name: issuer.issue(f"/CN=ca-{name}", key=key) for name, key in KEYS.items()}
         leaves = {name: issuer.issue("/CN=app", roots["EC"], "", key=key)
                   for name, key in KEYS.items()}
-        for name, digests in (("EC", DIGESTS), ("RSA", DIGESTS + OTHER_RSA_DIGESTS)):
+        for name, digests in (("EC", DIGESTS), ("RSA", DIGESTS + OTHER_RSA_DIGESTS),
+                              ("PSS", [*DIGESTS, "sha512-256"])):
             leaves |= {f"{name}_{one.upper().replace('-', '_')}":
                        issuer.issue("/CN=app", roots[name], "", digest=one) for one in digests}
         self.clients = leaves | {f"from {name}": issuer.issue("/CN=app", root, "")

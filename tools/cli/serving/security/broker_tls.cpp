@@ -56,6 +56,8 @@ static void enable_java_algorithms(SSL_CTX* tls, EVP_PKEY const* key)
     std::string const own =
         fmt::format("ECDSA+SHA{}:{}", bits == 256 || bits == 384 ? bits : 512, common);
     openssl::require(SSL_CTX_set_min_proto_version(tls, TLS1_2_VERSION) == 1 &&
+                         SSL_CTX_set_max_proto_version(tls, TLS1_3_VERSION) == 1 &&
+                         SSL_CTX_set_ciphersuites(tls, OSSL_default_ciphersuites()) == 1 &&
                          SSL_CTX_set_cipher_list(tls, "ECDHE+AES:ECDHE+CHACHA20:!AESCCM") == 1 &&
                          SSL_CTX_set1_groups_list(tls, "X25519:P-256:P-384:P-521:X448") == 1 &&
                          SSL_CTX_set1_sigalgs_list(tls, own.c_str()) == 1 &&

@@ -35,8 +35,11 @@ bool has_enabled_signature(X509* certificate, int tls_version)
     int digest = NID_undef;
     int key_type = NID_undef;
     X509_get_signature_info(certificate, &digest, &key_type, nullptr, nullptr);
-    if (key_type == NID_ED25519 || key_type == NID_ED448 || key_type == NID_rsassaPss)
+    if (key_type == NID_ED25519 || key_type == NID_ED448)
         return true;
+    if (key_type == NID_rsassaPss)
+        return tls_version != TLS1_3_VERSION ||
+               std::ranges::contains(std::array{NID_sha256, NID_sha384, NID_sha512}, digest);
     if (tls_version == TLS1_3_VERSION && (digest == NID_sha224 || key_type == NID_dsa))
         return false;
     return std::ranges::contains(
