@@ -152,6 +152,7 @@ def build_from_source(toolchain: Toolchain, archive: Archive, name: str) -> None
                f"CMAKE_CXX_COMPILER={toolchain.tool('g++')}",
                f"CMAKE_CXX_FLAGS=-w {'-stdlib=libc++' if toolchain.has_libcxx else ''}",
                f"CMAKE_INSTALL_PREFIX={toolchain.target}", "CMAKE_INSTALL_LIBDIR=lib",
+               "CMAKE_POLICY_VERSION_MINIMUM=3.5",  # CMake 4 refuses Debian's older projects.
                "CMAKE_BUILD_TYPE=Release", *SOURCE_LIBRARIES[name].split()]
     if name == "mongo-c-driver":  # It has libbson, and would ask git for its version.
         options.append("BUILD_VERSION=" + version.partition("-")[0])
