@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Sourced by tools/odradek and tools/test: finds what the build lacks and installs it by package
+# Sourced by the scripts in tools/: finds what the build lacks and installs it by package
 # name, then configures and builds. Talks on stderr only, because stdout belongs to the program.
 # The caller sets `root` to the checkout.
 : "${root:?}"
@@ -350,19 +350,6 @@ need_toolchain() {
   say "creating the toolchain $1 in build/toolchains"
   rm -rf "$root/build/$1" "$root/build/optimized-$1"
   (cd "$root" && python3 -B -m tools.toolchain.create "$1" "$toolchain") || exit
-}
-
-# need_kafka ARGUMENT...: what a call with `--real` needs. A folder has Kafka in it; a release may
-# have to be fetched.
-need_kafka() {
-  kafka=''
-  before=''
-  for word in "$@"; do
-    case $before in --real) kafka=$word ;; esac
-    case $word in --real=*) kafka=${word#--real=} ;; esac
-    before=$word
-  done
-  if [ -d "$kafka" ]; then require javac; else require javac mvn; fi
 }
 
 # skip_suite NAME REASON: reports a suite that this machine cannot run. Succeeds only in CI, and only

@@ -9,6 +9,7 @@ sys.path.append(str(ROOT))
 from tools.toolchain.debian import Archive  # noqa: E402
 
 WORK = ROOT / "build/arm64-tests"
+# The emulated machine has only Debian's packages, so its application runs on Debian's Python.
 PACKAGES = ["base-files", "base-passwd", "bash", "busybox", "coreutils", "dash", "findutils",
             "grep", "libc-bin", "python3", "python3-confluent-kafka", "sed", "util-linux"]
 KERNELS = {"new": "linux-image-6.12-arm64", "old": "linux-image-arm64"}

@@ -89,6 +89,7 @@ class MinimalDebian(Host):
     def add_python(self):
         """Debian's is too old, so this copies ours, which must be a self-contained installation."""
         prefix = Path(sys.base_prefix).resolve()
+        assert prefix != Path("/usr"), "run these tests with a Python from tools/toolchain/install"
         shutil.copytree(prefix, self.path("/opt/python"), symlinks=True)
         return "/opt/python" / super().add_python().relative_to(prefix)
 

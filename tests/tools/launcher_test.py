@@ -64,11 +64,6 @@ class Launcher(unittest.TestCase):
         self.assertEqual(self.launch("--complete", "x"), "release x")
         self.assertEqual(self.launch("run"), "release run")
 
-    def test_the_options_of_a_program_test_do_not_install_kafka(self) -> None:
-        self.built("release", at=3000)
-        line = "test x --real-time -- app --real 4.4.0"
-        self.assertEqual(self.launch(*line.split()), "release " + line)
-
     def test_an_optimized_build_from_another_checkout_is_ignored(self) -> None:
         self.built("optimized", at=2000, where=pathlib.Path("/elsewhere"))
         self.built("release", at=3000)

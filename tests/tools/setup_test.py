@@ -15,6 +15,15 @@ require() { :; }
 package_manager() { echo apt-get; }
 is_there() { case $1 in cmd:sudo | $missing) false ;; esac; }
 """
+# Its environment has programs that print the requested package, and their arguments.
+MICROMAMBA = r"""#!/bin/sh
+while [ "$1" != --prefix ]; do shift; done
+mkdir -p "$2/bin"
+for name in python3 "$(uname -m)-conda-linux-gnu-g++"; do
+  printf '#!/bin/sh\necho %s "$@"\n' "$3" >"$2/bin/$name"
+  chmod +x "$2/bin/$name"
+done
+"""
 
 
 def run(commands):
@@ -106,6 +115,16 @@ class Requirements(unittest.TestCase):
             env={**os.environ, "CXX": str(self.folder / "old")}, check=False)
         self.assertEqual(done.returncode, 70)
         self.assertRegex(done.stderr, r"\Aodradek: GCC 16 or newer is needed.* 12; install .*\n\Z")
+
+    def test_the_installed_toolchain_meets_the_requirements_and_uses_the_system_headers(self):
+        (self.folder / "micromamba").write_text(MICROMAMBA)
+        (self.folder / "micromamba").chmod(0o755)
+        target = self.folder / "my tools"
+        done = run(f"""unset CXX; PATH={self.folder}:$PATH
+            "$root/tools/toolchain/install" '{target}'
+            PATH='{target}/bin'; c++ -c; python3""")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertRegex(done.stdout, r"\Agxx_impl_linux-\w+=16 --sysroot=/ -c\npython=3.15\n\Z")
 
     def test_every_file_requires_the_versions_of_the_install_page(self):
         page = (ROOT / "tools/manual/install.md").read_text()

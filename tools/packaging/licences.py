@@ -62,7 +62,9 @@ def runtime_of_compiler(build: Path, files: set[str]) -> set[str]:
     log = subprocess.run([*compiler, "-E", "-v", "-x", "c++", os.devnull], text=True, check=True,
                          capture_output=True, env={**os.environ, "LC_ALL": "C"}).stderr
     searched = {Path(folder).resolve() for folder in re.findall(r"(?m)^ (/.*)$", log)}
-    folders = [folder for folder in searched if {"c++", "gcc"} & set(folder.parts)]
+    # These headers identify the folders of libstdc++, and those of GCC's built-in headers.
+    markers = "bits/stl_algo.h", "bits/c++config.h", "stdint-gcc.h", "../include/stdint-gcc.h"
+    folders = [folder for folder in searched if any((folder / name).exists() for name in markers)]
     return {file for file in files if Path(file).name in RUNTIME_LIBRARIES or
             any(map(Path(file).resolve().is_relative_to, folders))}
 

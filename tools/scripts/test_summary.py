@@ -5,8 +5,6 @@ configuration did not build. So does a program that ended badly without a failed
 sanitizer, a timeout) and, if CI is set, each skip that .ci/allowed-skips does not declare.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import pathlib

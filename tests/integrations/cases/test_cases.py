@@ -182,6 +182,7 @@ def test_program_search(monkeypatch):
 @options(program="./killable")
 def test_killed(kafka_cluster):
     server = ctypes.CDLL(None).pidfd_open(int(Path("server.pid").read_text()), 0)
+    assert server >= 0
     if os.fork() == 0:  # This child keeps the server's stdin open.
         select.select([server], [], [], 300)
         os._exit(0)

@@ -33,7 +33,7 @@ def lint_java(work):
         "mvn", "-B", "-q", "dependency:copy-dependencies", f"-DoutputDirectory={to}", cwd=work))
     # The disabled warnings are about the jars, not about these sources.
     output_of(jdk_tool("javac"), f"-J{QUICK_JIT}", "-Xlint:all,-classfile,-path", "-Werror",
-              "-proc:none", "-cp", jars / "*", "-d", work, *sources("*.java"))
+              "-cp", jars / "*", "-d", work, *sources("*.java"))
     output = output_of(jdk_tool("java"), QUICK_JIT, "-cp", jars / "*",
                        "com.puppycrawl.tools.checkstyle.Main", "-c", "/google_checks.xml",
                        *sources("*.java"))
