@@ -108,7 +108,7 @@ if allocator_dep.found()
     suite: 'block_cache',
   )
   # mimalloc hides a double free, and the system's allocator aborts. These tests end the import of
-  # invalid files with exceptions, which destroy partly constructed objects.
+  # invalid files with exceptions, after which GCC can destroy an aggregate twice.
   system_malloc = executable('odradek-system-malloc', link_with: main_lib,
     dependencies: code_deps['odradek'], build_by_default: false)
   foreach name, cases : {

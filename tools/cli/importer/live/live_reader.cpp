@@ -270,9 +270,8 @@ void read_running_cluster(LiveOptions const& options, Facts& facts)
         throw cli::usage_error("--sample-interval must be between 100ms and 1h",
                                "use 0s to estimate no rates");
     std::string const servers = checked_bootstrap_servers(options.bootstrap_servers);
-    ClusterAccess const access{{"cluster at " + servers.substr(0, servers.find(','))},
-                               servers,
-                               read_connection_config(options.command_config, facts),
+    ClusterAccess const access{Origin{"cluster at " + servers.substr(0, servers.find(','))},
+                               servers, read_connection_config(options.command_config, facts),
                                std::chrono::milliseconds(options.timeout.ms())};
     RunningClusterReader(access).read(std::chrono::milliseconds(options.sample_interval.ms()),
                                       facts);
