@@ -29,7 +29,9 @@ uses_broker = len(sys.argv) == 1
 for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
     signal.signal(number, tear_down)
 print("ready", flush=True)
-time.sleep(100)
+# Python handles a signal that arrives just before a sleep only after it.
+for _ in range(1000):
+    time.sleep(0.1)
 """
 
 
