@@ -7,6 +7,7 @@ the Meson build directory BUILD, and from the JavaScript in the report page. The
 be a system package. A toolchain has collected the licences of its own packages.
 """
 
+import functools
 import html
 import json
 import os
@@ -19,6 +20,8 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 FULL_TEXTS = Path("/usr/share/common-licenses")
 RUNTIME_LIBRARIES = ("libstdc++.so.6", "libgcc_s.so.1")
+# These identify the header folders of libstdc++, and the folders of GCC's built-in headers.
+GCC_HEADERS = ("bits/stl_algo.h", "bits/c++config.h", "../include/stdint-gcc.h")
 INTRODUCTION = """\
 Odradek includes headers or shared libraries from the source packages of {system}
 that are listed below. NAME.txt is the copyright file of each, and licenses/ has the
@@ -55,18 +58,14 @@ def headers(build: Path) -> set[str]:
             path.startswith("/") and not path.startswith(own)}
 
 
-def runtime_of_compiler(build: Path, files: set[str]) -> set[str]:
-    """Return those of the files that belong to the C++ runtime of the build's compiler."""
-    compilers = json.loads((build / "meson-info/intro-compilers.json").read_bytes())
-    compiler = compilers["host"]["cpp"]["exelist"]
-    log = subprocess.run([*compiler, "-E", "-v", "-x", "c++", os.devnull], text=True, check=True,
-                         capture_output=True, env={**os.environ, "LC_ALL": "C"}).stderr
-    searched = {Path(folder).resolve() for folder in re.findall(r"(?m)^ (/.*)$", log)}
-    # These headers identify the folders of libstdc++, and those of GCC's built-in headers.
-    markers = "bits/stl_algo.h", "bits/c++config.h", "stdint-gcc.h", "../include/stdint-gcc.h"
-    folders = [folder for folder in searched if any((folder / name).exists() for name in markers)]
-    return {file for file in files if Path(file).name in RUNTIME_LIBRARIES or
-            any(map(Path(file).resolve().is_relative_to, folders))}
+@functools.cache
+def is_gcc_folder(folder: Path) -> bool:
+    return (any((folder / name).exists() for name in GCC_HEADERS) or
+            folder != folder.parent and is_gcc_folder(folder.parent))
+
+
+def is_gcc_runtime(file: Path) -> bool:
+    return file.name in RUNTIME_LIBRARIES or is_gcc_folder(file.resolve().parent)
 
 
 def runtime_notice(libraries: set[str]) -> str:
@@ -120,8 +119,8 @@ def collect(build: Path, folder: Path, toolchain: Path | None = None) -> None:
     if toolchain:
         readme = copy_toolchain_notices(toolchain, libraries, folder)
     else:
-        files = headers(build) | libraries
-        readme = copy_system_notices(files - runtime_of_compiler(build, files), folder)
+        others = {file for file in headers(build) | libraries if not is_gcc_runtime(Path(file))}
+        readme = copy_system_notices(others, folder)
     (folder / "gcc-runtime.txt").write_text(runtime_notice(libraries), "utf-8")
     notices = b"\n".join(path.read_bytes() for path in folder.glob("*.txt"))
     for text in FULL_TEXTS.iterdir():
