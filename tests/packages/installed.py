@@ -17,6 +17,7 @@ from subject import FIRST_FAILURE, OPTIONS, checkout_digest, digest, package
 class Installed(unittest.TestCase):
     """The tests that every package must pass."""
     pattern: str
+    bundled_libraries = "lib"
     # The libraries that may come from the system.
     system_libraries = r"lib(c|m|dl|rt|pthread)\.so"
     machine: Host
@@ -108,8 +109,9 @@ class Installed(unittest.TestCase):
     def test_the_cpp_runtime_and_its_licence_come_from_the_package(self):
         inner = "/" / self.executable().relative_to(self.machine.root)
         linked = dict(re.findall(r"(\S+) => (.*) \(0x", self.machine.run("ldd", inner).stdout))
+        folder = self.executable().parent.parent / self.bundled_libraries
         for name in "libstdc++.so.6", "libgcc_s.so.1":
-            self.assertTrue(self.machine.path(linked[name]).samefile(self.file(f"lib/**/{name}")))
+            self.assertTrue(self.machine.path(linked[name]).samefile(folder / name), linked[name])
         self.assertIn("GCC RUNTIME LIBRARY EXCEPTION",
                       (self.licences() / "gcc-runtime.txt").read_text())
         self.assertTrue((self.licences() / "licenses/GPL-3").is_file())
@@ -203,6 +205,7 @@ class Glibc(unittest.TestCase):
 
 class Deb(Installed):
     pattern = "odradek_*.deb"
+    bundled_libraries = "lib/odradek"
     system_libraries = "lib"
 
     @classmethod
