@@ -47,9 +47,10 @@ openssl::Owner<EVP_PKEY> decrypt_jks_key(std::string_view entry, std::string con
     if (info)
         X509_SIG_get0(info.get(), nullptr, &octets);
     constexpr std::size_t digest_size = SHA_DIGEST_LENGTH;
-    if (octets == nullptr || std::cmp_less(octets->length, 2 * digest_size))
+    if (octets == nullptr || std::cmp_less(ASN1_STRING_length(octets), 2 * digest_size))
         return nullptr;
-    std::string const data(octets->data, octets->data + octets->length);
+    unsigned char const* const begin = ASN1_STRING_get0_data(octets);
+    std::string const data(begin, begin + ASN1_STRING_length(octets));
     std::string wide;
     for (char const c : password)
         wide += {'\0', c};
