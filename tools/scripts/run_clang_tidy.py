@@ -63,9 +63,10 @@ class Finding:
     def is_compiler_error(self) -> bool:
         return "[clang-diagnostic-error]" in self.text
 
-    def is_deprecation_in_library(self) -> bool:
+    def is_deprecation_in_rapidcheck(self) -> bool:
         """Debian's RapidCheck uses std::aligned_storage in templates that our files instantiate."""
-        return "[clang-diagnostic-deprecated" in self.text and self.files()[0].startswith("..")
+        return bool(re.match(r"\S*/include/rapidcheck/\S+ error: 'aligned_storage<.*deprecated",
+                             self.text))
 
     def is_caused_by_grouping(self) -> bool:
         """A name shadows one from a file of the project that its own file does not include."""
@@ -134,7 +135,7 @@ def main() -> int:
     with ThreadPoolExecutor(int(sys.argv[3])) as pool:
         for findings in pool.map(lambda group: linter.check(*group), linter.groups()):
             for finding in findings:
-                if finding.text not in printed and not finding.is_deprecation_in_library():
+                if finding.text not in printed and not finding.is_deprecation_in_rapidcheck():
                     printed.add(finding.text)
                     print(finding.text, end="", flush=True)
     return 1 if printed else 0

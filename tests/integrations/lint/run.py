@@ -40,7 +40,7 @@ def lint_java(work):
     # The manual's example has one wildcard import, to stay short. Examples and test cases are
     # copied into projects, so their folders here are not their packages.
     findings = [line for line in output.splitlines() if line.startswith("[")
-                and not line.endswith("[PackageDeclaration]")
+                and not (line.endswith("[PackageDeclaration]") and "/junit/src/main/" not in line)
                 and not ("/OrdersTest.java:" in line and line.endswith("[AvoidStarImport]"))]
     assert not findings, "\n".join(findings)
 
