@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <string>
 
@@ -12,6 +13,7 @@
 #include "model/base/config/values.h"
 #include "model/cluster/process.h"
 #include "model/scenario/extensions.h"
+#include "model/scenario/sections/verdict_impact.h"
 #include "model/scenario/verbs.h"
 
 namespace odradek::kafka {
@@ -75,6 +77,17 @@ std::string uncompared_fault_kind(Action const& action)
                : "";
 }
 
+bool is_in_scope(DoubtScope scope, Action const& action)
+{
+    auto const names_rack = [](Selector const& selector) {
+        return std::ranges::contains(selector.terms, SelectorKind::rack, &SelectorTerm::kind);
+    };
+    if (scope == DoubtScope::zones)
+        return names_rack(action.target) || std::ranges::any_of(action.between, names_rack);
+    return scope == DoubtScope::rolling_restart ? action.verb == Verb::rolling_restart
+                                                : action.verb != Verb::note;
+}
+
 class DifferenceReview {
 public:
     DifferenceReview(RunHistory const& run_history, Situation const& cluster)
@@ -92,6 +105,7 @@ public:
             review_topic(name, history);
         review_features();
         review_fault_kinds();
+        review_doubts();
         if (scenario_.cluster.has_machines() &&
             std::ranges::any_of(scenario_.expect.metrics, [](MetricBound const& bound) {
                 return bound.metric != "partition.single-failure.time";
@@ -101,9 +115,34 @@ public:
     }
 
 private:
-    void add_difference(std::string about, std::string const& text)
+    // An applied step has lost its selectors, so the timeline is searched.
+    bool concerns_run(DoubtScope scope) const
     {
-        Notice notice{"model-differs", std::move(about), "the model differs from Kafka: " + text};
+        return scope == DoubtScope::all ||
+               (scenario_.chaos && scope != DoubtScope::rolling_restart) ||
+               std::ranges::any_of(scenario_.timeline,
+                                   [&](auto& step) { return is_in_scope(scope, step.action); }) ||
+               std::ranges::any_of(run_history_.steps.applied,
+                                   [&](auto& step) { return is_in_scope(scope, step.action); });
+    }
+
+    void review_doubts()
+    {
+        for (auto const& [index, doubt] : std::views::enumerate(scenario_.doubts))
+            if (concerns_run(doubt.scope))
+                notices_.push_back(
+                    {"scenario-in-doubt", fmt::format("/doubts/{}", index),
+                     fmt::format("{}; or correct the scenario, and delete /doubts/{}", doubt.reason,
+                                 index),
+                     true});
+    }
+
+    void add_difference(std::string about, std::string const& text, VerdictImpact impact)
+    {
+        Notice notice{"model-differs", std::move(about), "the model differs from Kafka: " + text,
+                      impact.scope() && concerns_run(*impact.scope())};
+        if (notice.untried && !impact.text().empty())
+            notice.what += fmt::format("; {}", impact.text());
         if (std::none_of(notices_.begin(), notices_.end(),
                          [&](Notice const& known) { return known.what == notice.what; }))
             notices_.push_back(std::move(notice));
@@ -158,7 +197,8 @@ private:
                         "{} waited for the step that creates topic {}, but a "
                         "Kafka client would auto-create it first; start the workload later, or set "
                         "auto.create.topics.enable=false",
-                        workload.name, topic));
+                        workload.name, topic),
+                    VerdictImpact::doubt(DoubtScope::all));
     }
 
     void review_config_change(ConfigMap const& changed)
@@ -166,12 +206,18 @@ private:
         for (auto const& [key, value] : changed)
             if (key == "segment.index.bytes" || key == "log.index.size.max.bytes" ||
                 key.ends_with("index.interval.bytes"))
-                add_difference(key, "the change of " + key + " also applied to active segments");
+                add_difference(key, "the change of " + key + " also applied to active segments",
+                               VerdictImpact::harmless("a segment may roll at any offset"));
             else if (key == "producer.id.expiration.ms")
-                add_difference(key, "the change of " + key + " can take effect one check early");
+                add_difference(key, "the change of " + key + " can take effect one check early",
+                               VerdictImpact::harmless("an earlier expiry can only add failures"));
             else if (key == "num.recovery.threads.per.data.dir" &&
                      scenario_.run.kafka >= KafkaVersion{4, 1})
-                add_difference(key, "log recovery ignores a dynamic " + key);
+                add_difference(
+                    key, "log recovery ignores a dynamic " + key,
+                    scenario_.expect.metrics.empty()
+                        ? VerdictImpact::harmless("it changes only the duration of a restart")
+                        : VerdictImpact::doubt(DoubtScope::all, "set it in cluster.config"));
     }
 
     void review_topic(std::string const& name, TopicHistory const& history)
@@ -186,7 +232,9 @@ private:
                 add_difference(
                     "retention.bytes",
                     "retention.bytes deletes tiered records too early more often in Kafka "
-                    "(finished-upload-counts-twice)");
+                    "(finished-upload-counts-twice)",
+                    VerdictImpact::harmless(
+                        "the model has the same race, and no single seed excludes a race"));
         }
         std::vector<std::string> const& names = cluster_.names.topics();
         if (std::count(names.begin(), names.end(), name) < 2)
@@ -206,11 +254,16 @@ private:
             if (!subscribes_or_produces(workload, name))
                 continue;
             if (scenario_.run.kafka >= KafkaVersion{4, 2} && has_consumer_protocol(workload))
-                add_difference(name, "offsets of the recreated topic " + name +
-                                         " are committed and deleted as in Kafka 4.1");
+                add_difference(
+                    name,
+                    "offsets of the recreated topic " + name +
+                        " are committed and deleted as in Kafka 4.1",
+                    VerdictImpact::doubt(DoubtScope::all, "confirm the result with --real"));
             if (uses_transactions(workload))
-                add_difference(name, "a transaction that was open when topic " + name +
-                                         " was recreated can block for longer");
+                add_difference(name,
+                               "a transaction that was open when topic " + name +
+                                   " was recreated can block for longer",
+                               VerdictImpact::harmless("a longer block can only add failures"));
         }
     }
 
@@ -224,20 +277,24 @@ private:
         if (scenario_.run.kafka < KafkaVersion{4, 0} &&
             std::any_of(scenario_.workloads.begin(), scenario_.workloads.end(),
                         has_consumer_protocol))
-            add_difference("group.protocol",
-                           "group.protocol=consumer uses the client of Kafka 4.0");
+            add_difference("group.protocol", "group.protocol=consumer uses the client of Kafka 4.0",
+                           VerdictImpact::harmless(
+                               "that client works with these brokers, and replaced their preview"));
         if (scenario_.run.kafka < KafkaVersion{4, 4} && uses_share_groups(scenario_) &&
             !run_history_.steps.applied.empty())
             add_difference(
                 "share-group",
-                "share groups retry state writes and fail pending commits as in Kafka 4.4");
+                "share groups retry state writes and fail pending commits as in Kafka 4.4",
+                VerdictImpact::harmless(
+                    "a commit that fails or is retried leads to a redelivery in both"));
         for (Notice const& incident : run_history_.incidents.notices())
             if (scenario_.cluster.zookeeper && incident.name == "server-halted" &&
                 incident.about.starts_with("controller"))
                 add_difference(
                     "migrate",
                     "a controller that halts during a migration is restarted, and "
-                    "brokers that Kafka leaves fenced after a failed metadata copy are unfenced");
+                    "brokers that Kafka leaves fenced after a failed metadata copy are unfenced",
+                    VerdictImpact::doubt(DoubtScope::all, "confirm the result with --real"));
     }
 
     void review_fault_kinds()
@@ -258,9 +315,13 @@ private:
     void review_performance()
     {
         if (uses_share_groups(scenario_))
-            add_difference("machine", "the CPU costs of share group requests are not calibrated");
+            add_difference(
+                "machine", "the CPU costs of share group requests are not calibrated",
+                VerdictImpact::doubt(DoubtScope::all, "measure the bounds on a real cluster"));
         if (broker_config().remote_log_storage_system_enable)
-            add_difference("machine", "the threads of tiered storage use no CPU time or heap");
+            add_difference(
+                "machine", "the threads of tiered storage use no CPU time or heap",
+                VerdictImpact::doubt(DoubtScope::all, "measure the bounds on a real cluster"));
     }
 
     RunHistory const& run_history_;

@@ -1,5 +1,5 @@
-// Notices for runs that meet a difference from Kafka (tools/manual/reference/differences.md), or in
-// which clients undo the deletion of a topic.
+// Notices for runs that meet a difference from Kafka (tools/manual/reference/differences.md) or one
+// of the scenario's doubts, or in which clients undo the deletion of a topic.
 #pragma once
 
 #include <vector>

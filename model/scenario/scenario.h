@@ -17,8 +17,9 @@
 #include "model/base/text/text_template.h"
 #include "model/base/versions/version.h"
 #include "model/scenario/action.h"
-#include "model/scenario/sections/application.h"
 #include "model/scenario/input/assumptions.h"
+#include "model/scenario/sections/application.h"
+#include "model/scenario/sections/doubt.h"
 #include "model/scenario/sections/machine.h"
 #include "model/scenario/sections/schemas.h"
 #include "model/scenario/sections/services.h"
@@ -650,6 +651,7 @@ struct Scenario {
     CompiledSchemasRef compiled_schemas;  // Null without schemas and samples.
     Application application;
     Expect expect;
+    std::vector<Doubt> doubts;
     std::vector<Exhibit> exhibits;  // In the file's order.
     // Not in the file. Set if external clients are served or replayed
     // (model/base/external/setup.h).

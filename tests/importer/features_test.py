@@ -40,7 +40,7 @@ class TieredStorageTest(ImportTest):
         self.assertIn(f"/cluster/config/{TIERED}", result.assumed)
         self.assertEqual(result.scenario["cluster"]["config"][METADATA_TOPIC + "num.partitions"],
                          "1")
-        self.assert_passes(result)
+        self.assert_only_doubts_prevent_a_pass(result)
 
     def test_a_local_retention_above_the_unknown_total_is_a_difference(self):
         result = self.imported(
@@ -90,7 +90,7 @@ class ShareGroupTest(ImportTest):
         self.assertEqual([workload[field] for field in ("type", "count", "topics", "config")],
                          ["share-group", 3, ["jobs"], {"max.poll.records": "5"}])
         self.assertEqual(result.statuses("auto.offset.reset"), ["difference"])
-        self.assert_passes(result)
+        self.assert_only_doubts_prevent_a_pass(result)
 
     def test_a_share_key_identifies_the_consumer(self):
         files = {"c.properties": "group.id=workers\nshare.acknowledgement.mode=explicit\n"}

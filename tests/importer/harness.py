@@ -24,7 +24,10 @@ def parse_scenario(text: str) -> Any:
 
 @dataclass
 class Imported:
-    """The result of an import. `scenario` and `report` are None if they were not written."""
+    """The result of an import. `scenario` and `report` are None if they were not written.
+
+    `scenario` lacks the doubts, because they name files and lines.
+    """
 
     exit_code: int
     scenario: Any
@@ -58,7 +61,10 @@ class ImportTest(unittest.TestCase):
                 path.write_bytes(content.encode() if isinstance(content, str) else content)
                 command += ["--from", name]
             done = odradek(*command, cwd=folder, timeout=300)
-            return Imported(done.returncode, parse_scenario(done.stdout) if done.stdout else None,
+            scenario = parse_scenario(done.stdout) if done.stdout else None
+            if scenario:
+                scenario.pop("doubts", None)
+            return Imported(done.returncode, scenario,
                             json.loads(report.read_bytes()) if report.exists() else None,
                             done.stdout, done.stderr)
 
@@ -77,3 +83,7 @@ class ImportTest(unittest.TestCase):
     def assert_passes(self, result: Imported) -> None:
         """Simulates the imported scenario."""
         odradek("run", "-", input=result.stdout, timeout=600, code=0)
+
+    def assert_only_doubts_prevent_a_pass(self, result: Imported) -> None:
+        odradek("run", "-", input=result.stdout, timeout=600, code=2)
+        odradek("run", "-", "--set=/doubts=[]", input=result.stdout, timeout=600, code=0)

@@ -136,7 +136,7 @@ class Topology(ImportTest):
         result = self.imported({"a.properties": node(1, roles=COMBINED, voters=[1])})
         self.assertEqual(effective(result, "broker:1"), {})
         self.assertIn("consumer groups cannot work", result.differences)
-        self.assert_passes(result)
+        self.assert_only_doubts_prevent_a_pass(result)
 
     def test_combined_controllers_become_the_first_brokers(self):
         result = self.imported({"a.properties": node(1, voters=[2, 3, 4]),
@@ -160,7 +160,7 @@ class Topology(ImportTest):
         self.assertEqual(result.scenario["cluster"]["zookeeper"],
                          {"count": 5, "racks": ["a", "", "", "a", ""]})
         self.assertIn("migration to KRaft is not imported", result.differences)
-        self.assert_passes(result)
+        self.assert_only_doubts_prevent_a_pass(result)
 
     def test_a_long_session_timeout_leaves_time_for_every_step(self):
         self.assert_passes(self.imported({"a.properties": node(

@@ -234,6 +234,14 @@ sys.exit(1)""")
         result = json.loads(self.wrap(file, "--format=json").stdout.split("\n", 1)[1])
         self.assertEqual(sorted(result["unservedSecurity"]), names)
 
+    def test_unserved_security_prevents_a_pass(self):
+        for more, code in ("", 0), ("; kafka-acls --add --deny-principal User:$(whoami)", 2):
+            port, = free_ports(1)
+            file = self.project({"kafka": broker("kafka", port),
+                                 "init": job("kafka-topics --create --topic t" + more)})
+            done = self.wrap(file, code=SUITE + "produce(b'a')")
+            self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+
     def test_the_interface_of_a_registry_is_no_registry(self):
         port, interface, registry = free_ports(3)
         with self.serve(self.project({

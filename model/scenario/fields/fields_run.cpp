@@ -54,6 +54,16 @@ bool read_scenario_name(Decoder& decoder, Node const& node, FieldRow const&, voi
 constexpr FieldType scenario_name{read_scenario_name, name_node,
                                   R"({"type": "string", "pattern": "^[a-z0-9][a-z0-9-]*$"})"};
 
+constexpr std::array doubt_fields{
+    field<&Doubt::reason>("reason", "Difference from the real system, with its place and remedy.")
+        .needed("say how the scenario differs from the real system"),
+    field<&Doubt::scope>("about", "Runs and rows of `assess` that cannot pass: all, those with any "
+                                  "fault, with a rolling restart, or with a fault of a rack.")
+        .words(doubt_scope_names),
+};
+
+Shape const doubt_shape = shape<Doubt>("a doubt", doubt_fields);
+
 constexpr std::array scenario_fields{
     several("$schema", "Path or URL of this JSON schema, for editors. The simulator ignores it.",
             schema_path),
@@ -127,6 +137,11 @@ constexpr std::array scenario_fields{
     field<&Scenario::expect>("expect", "Pass criteria: invariants, allowed and required "
                                        "violations, metric bounds and final states.")
         .as(expect_shape),
+    field<&Scenario::doubts>("doubts",
+                             "Known differences from the real system that can hide a failure. An "
+                             "import writes them. A run that one concerns is inconclusive.")
+        .as(doubt_shape)
+        .quiet(),
     field<&Scenario::exhibits>("exhibit",
                                "Bug reproductions for `odradek museum`. Each exhibit is one change "
                                "to this scenario that must cause a violation.")

@@ -10,9 +10,11 @@
 #include <set>
 #include <string>
 #include <tuple>
+#include <variant>
 #include <vector>
 
 #include "sim/time.h"
+#include "tools/cli/importer/impacts.h"
 
 namespace odradek::importer {
 
@@ -200,28 +202,27 @@ struct SupervisorFacts {
 // Reports a part of the input that does not become a Setting. It never contains a value.
 struct Note {
     enum class Kind : std::uint8_t {
-        used,        // It determined other facts, as a number of replicas does.
-        ignored,     // It cannot affect a simulation.
-        difference,  // The scenario may behave differently from the real cluster.
+        used,     // It determined other facts, as a number of replicas does.
+        ignored,  // It cannot affect a simulation.
     };
+    // An Impact makes it a difference: the scenario may behave differently from the real cluster.
+    using Status = std::variant<Kind, Impact>;
 
     Origin origin{};
-    Kind kind{Kind::ignored};
+    Status status{Kind::ignored};
     std::string subject{};  // A key or path; empty if the note is about the line or file.
     std::string reason{};
 };
 
-// A difference that keeps runs from proving that the real cluster is safe.
-struct Blindspot {
-    enum class Kind : std::uint8_t {
-        pod_storage,      // A server loses its data when its pod is replaced.
-        memory_storage,   // It loses its data at every restart.
-        unread_settings,  // A file with its settings is not among the inputs.
-    };
+inline bool is_difference(Note::Status const& status)
+{
+    return std::holds_alternative<Impact>(status);
+}
 
-    Kind kind{};
-    Origin origin{};
-};
+inline bool has_kind(Note::Status const& status, Note::Kind kind)
+{
+    return !is_difference(status) && std::get<Note::Kind>(status) == kind;
+}
 
 struct Facts {
     std::vector<NodeFacts> nodes;
@@ -245,7 +246,6 @@ struct Facts {
     std::vector<QuotaFacts> quotas;
     std::vector<ClientFacts> clients;
     std::vector<Note> notes;
-    std::vector<Blindspot> blindspots;
     std::set<std::string> transcripts;  // The inputs that show files, but configure nothing.
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
+#include <ranges>
 #include <set>
 
 #include <fmt/format.h>
@@ -243,7 +244,11 @@ ImportedScenario import_scenario(ImportArguments const& arguments, OutputArgumen
     importer::Ledger ledger;
     importer::ClusterPlan plan = plan_cluster(imported, options, ledger);
     importer::Element scenario = make_scenario(imported, plan, ledger);
-    if (!arguments.imports())
+    importer::Element doubts = doubts_section(ledger);
+    std::size_t const doubt_count = doubts.children.size();
+    if (arguments.imports())
+        scenario.add_unless_empty(std::move(doubts));
+    else
         clear_assumptions(scenario);
     std::string const text = leading_comments(plan, ledger, scenario_provenance(arguments)) +
                              render_document(scenario) + ignored_comments(ledger);
@@ -256,10 +261,18 @@ ImportedScenario import_scenario(ImportArguments const& arguments, OutputArgumen
         messages =
             fmt::format("odradek: imported {}\nodradek: review the {} marked \"assumed\"\n",
                         cluster_summary(plan), counted(assumptions_in(scenario).size(), "value"));
+    for (std::string const& path : std::views::keys(contents))
+        if (!std::ranges::contains(arguments.from, path))
+            messages += fmt::format("odradek: also read {}, which the real tool would load\n",
+                                    sim::one_line(path));
     for (std::string const& warning : option_warnings(plan))
         messages += fmt::format("odradek: warning: {}\n", sim::one_line(warning));
     for (std::string const& message : difference_messages(ledger))
         messages += fmt::format("odradek: difference: {}\n", sim::one_line(message));
+    if (arguments.imports() && doubt_count != 0)
+        messages += fmt::format("odradek: the scenario has {} that can prevent a pass; see its "
+                                "\"doubts\"\n",
+                                counted(doubt_count, "difference"));
     messages += paint_diagnostics(scenario_warnings(warnings, scenario),
                                   Paint{shows_color(output.color, stderr)});
     std::vector<std::string> differences = difference_messages(ledger);

@@ -260,7 +260,7 @@ ExitCode assess_command(AssessArguments const& arguments)
         return ExitCode::invalid;
     options.first_seed = first_seed(arguments, *scenario);
     if (input.sources)
-        add_blindspots(options, *input.sources);
+        options.has_ephemeral_brokers = has_only_ephemeral_brokers(input.sources->facts);
     prepare_outputs(arguments, reports, scenario->name);
     if (input.is_imported) {
         input.text.name = (std::filesystem::path{arguments.out} / "imported-").string() +

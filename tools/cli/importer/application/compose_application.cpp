@@ -251,7 +251,7 @@ private:
                                           draft_.json["topics"][topic.name]["config"]);
             }
         if (std::ranges::any_of(ledger.entries(), [&](auto const& entry) {
-                return entry.second.status == Note::Kind::difference;
+                return is_difference(entry.second.status);
             }))
             draft_.remark(fmt::format("`odradek new --from {}` lists further differences of Kafka.",
                                       selection_.files.front()));

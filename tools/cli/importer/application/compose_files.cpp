@@ -7,6 +7,7 @@
 #include "model/base/config/values.h"
 #include "tools/cli/importer/application/container_files.h"
 #include "tools/cli/importer/application/interpolation.h"
+#include "tools/cli/importer/input/implicit_files.h"
 #include "tools/cli/importer/input/input_error.h"
 #include "tools/cli/importer/yaml/compose/compose_project.h"
 #include "tools/cli/importer/yaml/compose/compose_reader.h"
@@ -14,26 +15,6 @@
 #include "tools/cli/importer/yaml/yaml_parser.h"
 
 namespace odradek::importer {
-
-// Compose pairs any of its default names with any override file.
-static void add_override_file(Words& files)
-{
-    std::filesystem::path const first = files.front();
-    Words stems{first.stem().string()};
-    if (equals_one_of(stems[0], {"compose", "docker-compose"}))
-        stems = {"compose", "docker-compose"};
-    for (std::string const& stem : stems)
-        for (char const* const end : {".override.yml", ".override.yaml"})
-            if (auto const file = first.parent_path() / (stem + end);
-                files.size() == 1 && is_present(file))
-                files.push_back(file);
-}
-
-static Words default_env_files(std::filesystem::path const& directory)
-{
-    std::string const file = normal_path(directory / ".env");
-    return is_present(file) && !is_folder(file) ? Words{file} : Words{};
-}
 
 ComposeFiles::ComposeFiles(ComposeOptions const& options, Facts& facts) : facts_(facts)
 {

@@ -59,7 +59,7 @@ public:
                               ? hidden_key
                               : name);
         for (std::string const& remark : service_.remarks)
-            report(node.origin, remark.substr(0, remark.size() - 1));
+            report(node.origin, remark.substr(0, remark.size() - 1), doubts_faults());
         return std::move(result_);
     }
 
@@ -77,10 +77,9 @@ private:
             expand(child);
     }
 
-    void report(Origin const& origin, std::string reason)
+    void report(Origin const& origin, std::string reason, Impact impact)
     {
-        project_.differences[service_.node.key].push_back(
-            {origin, Note::Kind::difference, "", std::move(reason)});
+        project_.differences[service_.node.key].push_back({origin, impact, "", std::move(reason)});
     }
 
     // Replaces a field with an empty one.
@@ -107,10 +106,12 @@ private:
         if (image.directory != "/")
             add(YamlNode::Kind::scalar, "working_dir").text = image.directory;
         if (!service_.missing_dockerfile.empty())
-            report(origin, service_.missing_dockerfile + ", so its settings are unknown");
+            report(origin, service_.missing_dockerfile + ", so its settings are unknown",
+                   doubts_all());
         for (Words const* const places : {&image.skipped, &image.unsupported})
             for (std::string const& place : *places)
-                report({place}, "the downloads and edits of the build are not applied");
+                report({place}, "the downloads and edits of the build are not applied",
+                       doubts_faults());
     }
 
     void add_ports()

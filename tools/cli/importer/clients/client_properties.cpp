@@ -88,7 +88,9 @@ Settings select_client_settings(Settings const& settings, Roles roles, bool libr
                 resolve_java_setting(setting, VariableSyntax::properties, lookup, facts))
                 selected.push_back(std::move(setting));
         } else if (!key_roles.any() && other_library_roles.any()) {
-            add_note(facts, setting, Note::Kind::difference,
+            add_note(facts, setting,
+                     librdkafka ? doubts_all("remove it, or set --client-library")
+                                : impacts::as_deployed,
                      librdkafka ? "not applied: only the Java client has this key"
                                 : "not applied: only librdkafka has this key");
         } else {

@@ -15,6 +15,7 @@ namespace odradek::importer {
 struct SpringDocument {
     Origin origin{};
     Settings settings{};
+    bool is_implicit{false};  // Spring loads its file, but the command line does not name it.
 };
 
 // True for `spring` and the keys below it. One such key makes a file a Spring file.
@@ -22,6 +23,11 @@ struct SpringDocument {
 
 // True for application.yml, application-prod.properties and the like, in any directory.
 [[nodiscard]] bool has_spring_file_name(std::string_view path);
+
+// The further files that Spring Boot loads with these documents: those without a profile, and
+// those of the active profiles. They can activate further profiles.
+[[nodiscard]] std::vector<std::string>
+implicit_spring_files(std::vector<SpringDocument> const& documents, ReadOptions const& options);
 
 // Reads the documents of all Spring files at once. Those of one file must be in the file's order.
 void read_spring(std::vector<SpringDocument> const& documents, ReadOptions const& options,

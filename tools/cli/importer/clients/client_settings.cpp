@@ -34,7 +34,7 @@ std::string subject_of(Setting const& setting)
     return printable_key(setting.spelling.empty() ? setting.key : setting.spelling);
 }
 
-void add_note(Facts& facts, Setting const& setting, Note::Kind kind, std::string reason)
+void add_note(Facts& facts, Setting const& setting, Note::Status kind, std::string reason)
 {
     facts.notes.push_back({setting.origin, kind, subject_of(setting), std::move(reason)});
 }
@@ -45,7 +45,8 @@ void ignore_unread_key(Facts& facts, Setting const& setting)
         add_note(facts, setting, Note::Kind::ignored,
                  fmt::format("only a {} reads it", roles.producer ? "producer" : "consumer"));
     else if (std::string_view const meant = resembled_key(setting.key); !meant.empty())
-        add_note(facts, setting, Note::Kind::difference,
+        add_note(facts, setting,
+                 doubts_all("rename it if the application passes it on, or else remove it"),
                  fmt::format("not applied: the client reads this key only as {}", meant));
     else
         add_note(facts, setting, Note::Kind::ignored, "not a key of the Kafka client");

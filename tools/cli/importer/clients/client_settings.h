@@ -40,7 +40,7 @@ inline constexpr char const* whole_workload = "type";
 // The key as the input spells it, safe to print.
 [[nodiscard]] std::string subject_of(Setting const& setting);
 
-void add_note(Facts& facts, Setting const& setting, Note::Kind kind, std::string reason);
+void add_note(Facts& facts, Setting const& setting, Note::Status kind, std::string reason);
 
 // Notes a key that none of the input's clients reads. If it resembles a simulated key, the note
 // warns of a difference, because the application may pass it to its client.

@@ -25,7 +25,7 @@ public:
         if (key->type == Type::no_effect)
             return add_note(facts_, setting, Note::Kind::ignored, "no effect in a simulation");
         if (key->type == Type::not_simulated)
-            return add_note(facts_, setting, Note::Kind::difference,
+            return add_note(facts_, setting, doubts_all(),
                             "the simulated client has no equivalent of this librdkafka setting");
         resolve_required(setting, VariableSyntax::properties, lookup);
         std::string const earlier = kafka::librdkafka_spelling(config_, scope_, setting.key);

@@ -281,13 +281,22 @@ void SpringEnvironment::activate_profiles(std::vector<SpringDocument> const& doc
     static Pattern const list_item(R"((.*)\.(\d+))");
     std::set<std::string> of_files;
     bool has_conditions = false;
+    bool has_given_base = false;  // A given file without a profile has Kafka settings.
+    bool has_given_choice = !options_.profiles.empty();
     for (SpringDocument const& document : documents) {
-        if (SpringFileName const name{document.origin.file, options_}; !name.profile.empty())
-            of_files.insert(name.profile);
-        else if (std::ranges::any_of(document.settings, is_profile_condition))
+        if (SpringFileName const name{document.origin.file, options_}; !name.profile.empty()) {
             has_conditions = true;
-        else if (std::ranges::none_of(document.settings, is_platform_condition))
+            if (!document.is_implicit)
+                of_files.insert(name.profile);
+        } else if (std::ranges::any_of(document.settings, is_profile_condition)) {
+            has_conditions = true;
+        } else if (std::ranges::none_of(document.settings, is_platform_condition)) {
             for (Setting const& setting : document.settings) {
+                if (!document.is_implicit) {
+                    has_given_base |= is_spring_kafka_key(setting.key) &&
+                                      !document.origin.file.starts_with("--var");
+                    has_given_choice |= setting.key.starts_with("spring.profiles.active");
+                }
                 properties_[setting.key] = setting;
                 auto const item = list_item.match(setting.key);
                 auto& lists = lists_[item ? std::string{(*item)[1]} : setting.key];
@@ -295,14 +304,17 @@ void SpringEnvironment::activate_profiles(std::vector<SpringDocument> const& doc
                     lists.emplace_back();
                 lists.back().push_back(setting);
             }
+        }
     }
-    if (of_files.empty() && !has_conditions)
+    if (!has_conditions)
         return;
     auto chosen = options_.profiles.empty() ? list("spring.profiles.active") : options_.profiles;
-    if (chosen.empty() && of_files.size() == 1) {
+    // Naming only the file of one profile selects it. Beside a base file, it would hide that one.
+    if ((chosen.empty() || !has_given_choice) && of_files.size() == 1 && !has_given_base) {
         chosen = {*of_files.begin()};
         assumption_ = fmt::format("the profile {} is active", printable_key(chosen.front()));
     }
+    has_chosen_profiles_ = !chosen.empty();
     std::vector<std::string> pending = list("spring.profiles.include");
     pending.insert(pending.end(), chosen.begin(), chosen.end());
     if (pending.empty())
@@ -359,12 +371,13 @@ void SpringEnvironment::apply(SpringDocument const& document, Facts& facts)
         return;
     inactive_.insert(names.begin(), names.end());
     if (needs_platform || options_.profiles.empty())
-        facts.notes.push_back({document.origin, Note::Kind::difference, "",
-                               needs_platform
-                                   ? "the Kafka settings for a cloud platform are not applied"
-                                   : fmt::format("the Kafka settings that depend on the profile {} "
-                                                 "are not applied; select profiles with --profile",
-                                                 fmt::join(names, ", "))});
+        facts.notes.push_back(
+            {document.origin,
+             needs_platform || !has_chosen_profiles_ ? doubts_all() : impacts::as_deployed, "",
+             needs_platform ? "the Kafka settings for a cloud platform are not applied"
+                            : fmt::format("the Kafka settings that depend on the profile {} "
+                                          "are not applied; select profiles with --profile",
+                                          fmt::join(names, ", "))});
 }
 
 }  // namespace odradek::importer::clients

@@ -46,6 +46,11 @@ public:
 
     [[nodiscard]] std::string const& assumption() const { return assumption_; }  // Can be empty.
 
+    [[nodiscard]] bool is_active(std::string const& profile) const
+    {
+        return profile.empty() || active_.contains(profile);
+    }
+
     // The profiles of inactive documents with Kafka settings.
     [[nodiscard]] std::set<std::string> const& inactive_profiles() const { return inactive_; }
 
@@ -64,6 +69,7 @@ private:
     std::set<std::string> inactive_;
     std::set<std::string> referenced_;
     std::string assumption_;
+    bool has_chosen_profiles_{false};  // Otherwise the deployment may activate any.
 };
 
 // True for the canonical keys below spring.kafka and spring.cloud.stream.

@@ -155,14 +155,15 @@ void note_unused_spring_property(Setting const& setting, Facts& facts)
         is_listed(name, "producer.* consumer.*") ? name.substr(name.find('.') + 1) : name;
     std::string_view const meant =
         key.find("kafka") == std::string_view::npos ? "" : resembled_key(setting.spelling);
-    auto const differs = [&](std::string reason) {
-        add_note(facts, setting, Note::Kind::difference, std::move(reason));
+    auto const differs = [&](std::string reason, Impact impact) {
+        add_note(facts, setting, impact, std::move(reason));
     };
     auto const ignore = [&](char const* reason) {
         add_note(facts, setting, Note::Kind::ignored, reason);
     };
     if (is_listed(key, "spring.config.import* spring.cloud.config.uri"))
-        differs("further configuration is not loaded, and can override the Kafka settings");
+        differs("further configuration is not loaded, and can override the Kafka settings",
+                doubts_all("replace it with the Kafka settings that it loads"));
     else if (is_listed(name, "streams.*"))
         ignore("a setting of Kafka Streams");
     else if (is_listed(name, "listener.idlebetweenpolls listener.ackcount listener.acktime") ||
@@ -170,7 +171,10 @@ void note_unused_spring_property(Setting const& setting, Facts& facts)
               setting.value != "false") ||
              (name == "listener.autostartup" && setting.value != "true") ||
              name == "template.transactionidprefix")
-        differs("this behaviour of Spring for Apache Kafka is not simulated");
+        differs("this behaviour of Spring for Apache Kafka is not simulated",
+                is_listed(name, "listener.ackcount listener.acktime")
+                    ? harmless("it changes only the number of repeats")
+                    : doubts_all());
     else if (is_listed(name_without_role,
                        "bootstrapservers* ssl.* security.* keyserializer valueserializer "
                        "keydeserializer valuedeserializer") ||
@@ -179,7 +183,8 @@ void note_unused_spring_property(Setting const& setting, Facts& facts)
         ignore("no effect in a simulation");
     else if (!meant.empty())
         differs("not applied, because Spring Boot has no such property; edit the workload if the "
-                "application's code passes it to the client");
+                "application's code passes it to the client",
+                doubts_all());
     else if (!name.empty())
         ignore("Spring Boot has no such property");
     else

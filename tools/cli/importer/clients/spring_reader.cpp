@@ -1,11 +1,13 @@
 // Builds the producer and the consumer that Spring Boot configures from spring.kafka.*.
 #include <algorithm>
+#include <filesystem>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "tools/cli/importer/clients/spring_environment.h"
 #include "tools/cli/importer/clients/spring_keys.h"
+#include "tools/cli/importer/input/implicit_files.h"
 #include "tools/cli/importer/input/input_error.h"
 #include "tools/cli/importer/input/secrets.h"
 
@@ -92,7 +94,9 @@ private:
             if (!stated.any())
                 refuse(streams.front().origin, "cannot import the configuration of Kafka Streams",
                        remedy);
-            facts_.notes.push_back({streams.front().origin, Note::Kind::difference, "",
+            facts_.notes.push_back({streams.front().origin,
+                                    doubts_all("import their settings as plain client properties"),
+                                    "",
                                     "the application's Kafka Streams clients are not imported"});
         }
         if (!below(kafka_prefix).empty())
@@ -117,11 +121,12 @@ private:
     void report_changing_value(Setting const& setting)
     {
         if (setting.value.find("#{") != std::string::npos)
-            add_note(facts_, setting, Note::Kind::difference,
+            add_note(facts_, setting, doubts_all("pass the value with --var"),
                      "the expression is not evaluated, so the scenario has a constant value");
         if (!environment_.is_random(setting.value))
             return;
-        std::string reason = "the value is random at each start, but constant in the scenario";
+        constexpr auto constant = "the value is random at each start, but constant in the scenario";
+        std::string reason = constant;
         if (is_listed(setting.key, "group.id spring.kafka.consumer.groupid"))
             reason += "; each real start creates a new group without committed offsets";
         else if (is_listed(setting.key,
@@ -130,7 +135,10 @@ private:
         else if (setting.key == "group.instance.id")
             reason +=
                 "; after a real restart, the old member keeps its partitions until it expires";
-        add_note(facts_, setting, Note::Kind::difference, reason);
+        add_note(facts_, setting,
+                 reason == constant ? harmless("it identifies no group, member or transaction")
+                                    : doubts_faults("use a stable value"),
+                 reason);
     }
 
     // Returns a property below spring.kafka with its placeholders expanded, unless it is empty.
@@ -181,7 +189,7 @@ private:
                 if (is_first_use && !(section.empty() && roles.any()))
                     ignore_unread_key(facts_, setting);
             } else if (section.empty() && setting.key == "isolation.level") {
-                add_note(facts_, setting, Note::Kind::difference,
+                add_note(facts_, setting, impacts::as_deployed,
                          "not applied: Spring Boot overrides it with "
                          "spring.kafka.consumer.isolation-level, even with its default");
             } else if (resolve_java_setting(setting, VariableSyntax::spring, environment_.lookup(),
@@ -216,7 +224,7 @@ private:
         if (Setting* const id = find_last(client.settings, "transactional.id")) {
             id->value += "0";  // The producer factory numbers its producers.
             if (stated.consumer)
-                add_note(facts_, *id, Note::Kind::difference,
+                add_note(facts_, *id, impacts::weaker,
                          "the consumer commits its offsets outside the producer's transactions; a "
                          "\"transform\" workload simulates exactly-once processing");
         }
@@ -265,7 +273,9 @@ private:
                 implied(client, "enable.auto.commit", "false", "Spring's default"));
         if (word != "batch")
             add_note(
-                facts_, mode, Note::Kind::difference,
+                facts_, mode,
+                harmless("each ack-mode commits after processing, so only the number of repeats "
+                         "differs"),
                 "simulated as the ack-mode batch, which commits after the records of each poll");
         mode.key = "commit";
         mode.value = R"("sync")";
@@ -279,6 +289,34 @@ private:
     Origin origin_;
     std::set<std::string> taken_;  // Canonical keys that have been used or reported.
 };
+
+std::map<std::string, std::vector<SpringDocument>>
+by_application(std::vector<SpringDocument> const& documents, ReadOptions const& options)
+{
+    std::map<std::string, std::vector<SpringDocument>> applications;
+    for (SpringDocument const& document : documents)
+        applications[SpringFileName{document.origin.file, options}.application].push_back(document);
+    return applications;
+}
+
+// The files of all profiles in the application's folder and its config/, except the known ones.
+std::vector<std::string> files_of(std::filesystem::path const& application,
+                                  std::vector<std::string> const& known)
+{
+    std::vector<std::string> files;
+    std::filesystem::path const home = application.parent_path();
+    for (std::filesystem::path const& folder : {home, home / "config"}) {
+        std::error_code missing;
+        for (auto const& entry : std::filesystem::directory_iterator{"." / folder, missing})
+            if (std::filesystem::path const path = folder / entry.path().filename();
+                is_listed(path.extension().string(), ".yml .yaml .properties") &&
+                has_spring_file_name(path.string()) && entry.is_regular_file(missing) &&
+                !is_among_files(path, known))
+                files.push_back(path);
+    }
+    std::ranges::sort(files);
+    return files;
+}
 
 }  // namespace
 }  // namespace clients
@@ -296,14 +334,37 @@ bool has_spring_file_name(std::string_view path)
                               "application application-* bootstrap bootstrap-*");
 }
 
+std::vector<std::string> implicit_spring_files(std::vector<SpringDocument> const& documents,
+                                               ReadOptions const& options)
+{
+    std::vector<std::string> files;
+    for (auto [application, own] : clients::by_application(documents, options)) {
+        if (!has_spring_file_name(own.front().origin.file))
+            continue;
+        std::vector<std::string> known;
+        for (SpringDocument const& document : own)
+            known.push_back(document.origin.file);
+        std::vector<std::string> const candidates = clients::files_of(application, known);
+        // An empty document stands for each file, so that its profile is looked up.
+        for (std::string const& path : candidates)
+            own.push_back({.origin = Origin{path}, .is_implicit = true});
+        Facts unused;
+        clients::SpringEnvironment const environment{own, options, unused};
+        for (std::string const& path : candidates)
+            if (environment.is_active(clients::SpringFileName{path, options}.profile))
+                files.push_back(path);
+    }
+    // The files without a profile come first, because they can deactivate the default profile.
+    std::ranges::stable_partition(files, [&](std::string const& path) {
+        return clients::SpringFileName{path, options}.profile.empty();
+    });
+    return files;
+}
+
 void read_spring(std::vector<SpringDocument> const& documents, ReadOptions const& options,
                  Facts& facts)
 {
-    std::map<std::string, std::vector<SpringDocument>> applications;
-    for (SpringDocument const& document : documents)
-        applications[clients::SpringFileName{document.origin.file, options}.application].push_back(
-            document);
-    for (auto const& application : applications)
+    for (auto const& application : clients::by_application(documents, options))
         clients::SpringApplication{application.second, options, facts}.read();
 }
 

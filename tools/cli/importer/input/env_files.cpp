@@ -63,7 +63,7 @@ std::map<std::string, Setting> define_variables(Settings const& settings, Variab
     return defined;
 }
 
-Note note_on_variable(Setting const& setting, bool referenced, bool effective)
+Note note_on_variable(Setting const& setting, bool referenced, bool effective, bool is_of_compose)
 {
     static Pattern const kafka_setting(
         R"((?:spring\.)?kafka\.(?:cfg\.|producer\.|consumer\.)?(.*))");
@@ -78,7 +78,10 @@ Note note_on_variable(Setting const& setting, bool referenced, bool effective)
     bool const may_matter = (key && affects_scenario((*key)[1])) ||
                             dotted == "spring.application.json" ||
                             setting.value.find("spring.kafka.") != std::string::npos;
-    return {setting.origin, may_matter ? Note::Kind::difference : Note::Kind::ignored,
+    Impact const impact = is_of_compose && !dotted.starts_with("spring.")
+                              ? impacts::as_deployed
+                              : doubts_all("import the file that uses it, or pass it with --var");
+    return {setting.origin, may_matter ? Note::Status{impact} : Note::Kind::ignored,
             dotted.find('.') == std::string::npos ? std::string{hidden_key} : subject,
             "no input refers to this variable"};
 }
@@ -106,6 +109,14 @@ bool is_required_variable(std::string const& name, std::span<InputFile const> ot
 
 }  // namespace
 
+bool is_service_env_file(InputFile const& file, std::span<InputFile const> others)
+{
+    std::string const name = file.name.substr(file.name.rfind('/') + 1);
+    return std::ranges::any_of(others, [&](InputFile const& other) {
+        return other.text.find(name, other.text.find("env_file")) != std::string::npos;
+    });
+}
+
 Variables read_env_files(std::span<InputFile const> env_files, std::span<InputFile const> others,
                          ReadOptions& options, Facts& facts)
 {
@@ -121,24 +132,22 @@ Variables read_env_files(std::span<InputFile const> env_files, std::span<InputFi
     std::map<std::string, Setting> all;
     std::map<std::string, Setting> of_services;
     for (InputFile const& file : env_files) {
-        std::string const name = file.name.substr(file.name.rfind('/') + 1);
         Settings const settings = parse_env_file(file.text, {file.name, 1});
-        if (!options.env_files.emplace(name, settings).second)
-            refuse({file.name}, "another .env file has the same name", "rename one of them");
+        options.env_files.emplace(file.name, settings);
         // The Compose reader reports the settings in a service's env_file.
-        bool const of_service = std::ranges::any_of(others, [&](InputFile const& other) {
-            return other.text.find(name, other.text.find("env_file")) != std::string::npos;
-        });
+        bool const of_service = is_service_env_file(file, others);
+        bool const is_of_compose = is_env_file_of_project(file, others);
         auto const defined = define_variables(settings, options.variables);
         for (Setting const& setting : settings) {
             auto const last = defined.find(setting.key);
             bool const effective = last != defined.end() && last->second.origin == setting.origin;
             bool const is_referenced = referenced.contains(dotted_variable_name(setting.key));
             if (!of_service)
-                facts.notes.push_back(note_on_variable(setting, is_referenced, effective));
+                facts.notes.push_back(
+                    note_on_variable(setting, is_referenced, effective, is_of_compose));
             if (!effective || !is_referenced)
                 continue;
-            if (of_service && !is_env_file_of_project(file, others))
+            if (of_service && !is_of_compose)
                 of_services.insert(*last);
             else
                 of_project.emplace(setting.key, last->second.value);
@@ -155,7 +164,8 @@ Variables read_env_files(std::span<InputFile const> env_files, std::span<InputFi
     for (auto const& [name, setting] : of_services)
         if (is_required_variable(name, others) && of_project.emplace(name, setting.value).second)
             facts.notes.push_back(
-                {setting.origin, Note::Kind::difference, printable_key(name),
+                {setting.origin, harmless("no other input defines this required variable"),
+                 printable_key(name),
                  "it is assumed that Compose gets this file with --env-file too"});
     return of_project;
 }

@@ -8,6 +8,9 @@
 
 namespace odradek::importer {
 
+// True if a Compose file among `others` names the file as an `env_file`.
+bool is_service_env_file(InputFile const& file, std::span<InputFile const> others);
+
 // Fills options.env_files, and adds the variables that --var does not set. `others` are the
 // remaining inputs.
 // Returns the variables of a deployment's files, which lack those of a service's `env_file`.

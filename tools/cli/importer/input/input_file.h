@@ -31,7 +31,7 @@ struct ReadOptions {
     std::vector<std::string> profiles{};  // From --profile, for Spring and Compose.
     std::string client_library{};         // From --client-library: "java", "librdkafka" or empty.
     std::optional<unsigned> chart_version{};  // From --chart-version: the major number.
-    // Set by read_inputs(): the .env files among the inputs, by file name without directory.
+    // Set by read_inputs(): the .env files among the inputs, by path.
     std::map<std::string, Settings, std::less<>> env_files{};
     Settings spring_json{};  // Set by read_inputs(): the properties in SPRING_APPLICATION_JSON.
     // The Compose files to merge, of which a later one wins. If it is empty, all files must agree.

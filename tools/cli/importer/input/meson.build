@@ -1,6 +1,7 @@
 sources += files(
   'env_files.cpp',
   'formats.cpp',
+  'implicit_files.cpp',
   'input_error.cpp',
   'input_file.cpp',
   'pattern.cpp',

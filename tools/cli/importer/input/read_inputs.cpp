@@ -7,6 +7,7 @@
 #include "tools/cli/importer/clients/client_reader.h"
 #include "tools/cli/importer/input/env_files.h"
 #include "tools/cli/importer/input/formats.h"
+#include "tools/cli/importer/input/implicit_files.h"
 #include "tools/cli/importer/input/input_error.h"
 #include "tools/cli/importer/input/secrets.h"
 #include "tools/cli/importer/text/properties_reader.h"
@@ -14,6 +15,29 @@
 #include "tools/cli/importer/yaml/yaml_reader.h"
 
 namespace odradek::importer {
+
+// A file can activate further profiles, so the search is repeated.
+static void add_spring_files(std::vector<SpringDocument>& spring, ReadOptions const& options,
+                             Facts& facts)
+{
+    std::set<std::string> seen;
+    for (bool has_grown = true; std::exchange(has_grown, false);)
+        for (std::string const& path : implicit_spring_files(spring, options)) {
+            auto const file =
+                seen.insert(path).second ? load_implicit_file(path, options) : std::nullopt;
+            if (!file)
+                continue;
+            std::vector<SpringDocument> documents;
+            if (has_yaml_file_name(path))
+                documents = read_yaml({*file}, options, facts);
+            else
+                read_properties_text({{path, 1}, file->text}, options, facts, documents);
+            for (SpringDocument& document : documents)
+                spring.emplace_back(std::move(document)).is_implicit = true;
+            has_grown = true;
+            break;
+        }
+}
 
 Facts read_inputs(std::vector<std::string> const& paths, ReadOptions const& given)
 {
@@ -27,6 +51,7 @@ Facts read_inputs(std::vector<std::string> const& paths, ReadOptions const& give
             InputFile file = load_input(path, options.contents);
             (is_env_file(file) ? env_files : others).push_back(std::move(file));
         }
+    Words compose_profiles = add_compose_files(env_files, others, options, facts);
     Variables of_project = read_env_files(env_files, others, options, facts);
 
     std::vector<InputFile> yaml;
@@ -53,17 +78,19 @@ Facts read_inputs(std::vector<std::string> const& paths, ReadOptions const& give
                       [](auto const& count) { return count.precedence == Precedence::assumed; });
     ReadOptions deployment = options;
     deployment.variables = std::move(of_project);
+    deployment.profiles = std::move(compose_profiles);
     if (!yaml.empty())
         for (SpringDocument& document : read_yaml(yaml, deployment, facts))
             spring.push_back(std::move(document));
     if (!spring.empty()) {
         options.spring_json = read_spring_json(options.variables, facts);
+        add_spring_files(spring, options, facts);
         read_spring(spring, options, facts);
     }
     for (auto const& [name, value] : given.variables)
         if (!options.variables.used->contains(name))
             facts.notes.push_back({{"--var"},
-                                   Note::Kind::difference,
+                                   doubts_all("correct its name, or remove it"),
                                    printable_key(name),
                                    "not applied: no imported setting uses this variable"});
     return facts;

@@ -257,7 +257,8 @@ bool resolve_setting(Setting& setting, VariableSyntax syntax, VariableLookup con
             return row->fidelity == kafka::Fidelity::not_simulated;
         });
     facts.notes.push_back(
-        {setting.origin, may_matter ? Note::Kind::difference : Note::Kind::ignored,
+        {setting.origin,
+         may_matter ? Note::Status{doubts_all("pass it with --var")} : Note::Kind::ignored,
          usable ? "" : subject,
          fmt::format("unresolved variable {}{}", fmt::join(expansion.unresolved, ", "),
                      usable ? " in an address or path" : "")});

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "model/base/protocol/internal_topics.h"
+
 namespace odradek::importer {
 
 namespace {
@@ -24,13 +26,16 @@ void report_unread_quorum(Facts const& live, DescribedConfig const& broker, Fact
     };
     if (files.features.empty())
         gaps.add("feature levels such as metadata.version are not read; add the output of "
-                 "`kafka-features describe` with --from");
+                 "`kafka-features describe` with --from",
+                 harmless("feature levels choose between protocols with the same guarantees"));
     if (files.voters.empty() && broker.value("controller.quorum.voters").empty())
         gaps.add("the voters of the KRaft quorum are not read; add the output of "
-                 "`kafka-metadata-quorum describe --status` with --from");
+                 "`kafka-metadata-quorum describe --status` with --from",
+                 doubts_faults());
     if (!describes_controller(live) && !describes_controller(files))
         gaps.add("the settings of dedicated controllers are not read; add a controller's "
-                 "properties file with --from");
+                 "properties file with --from",
+                 doubts_faults());
 }
 
 void report_unread_members(Facts const& live, Facts const& files, CoverageGaps& gaps)
@@ -43,7 +48,8 @@ void report_unread_members(Facts const& live, Facts const& files, CoverageGaps& 
         if (!group.members && !supplied.contains(group.name))
             gaps.add("the members of KIP-848 groups and of undescribed groups are not read; add "
                      "the output of `kafka-consumer-groups --describe --all-groups` with --from",
-                     group.name);
+                     group.name,
+                     harmless("the group still gets members, and each row kills one of them"));
 }
 
 }  // namespace
@@ -65,7 +71,7 @@ void complete_reassignments(Facts& live, Facts const& files, CoverageGaps& gaps)
                 gaps.add("reassignments are not read, so topics with replicas out of sync may list "
                          "both old and new replicas; add the output of `kafka-topics --describe` "
                          "with --from",
-                         topic.name);
+                         topic.name, doubts_faults());
             }
         }
 }
@@ -76,13 +82,21 @@ void report_api_limits(Facts const& live, DescribedConfig const& broker, Facts c
     if (!broker.defined_keys.contains("authorizer.class.name") ||
         !broker.value("authorizer.class.name").empty())
         gaps.add("topics and groups may be missing: Kafka silently hides those that this user is "
-                 "not authorized to describe");
+                 "not authorized to describe",
+                 harmless("no hidden topic is known, and the result names those that it covers"));
+    // A broker need not reveal its authorizer, so this can mean that all topics are hidden.
+    auto const is_internal = [](auto& topic) { return kafka::is_system_topic(topic.name); };
+    if (std::ranges::all_of(live.topics, is_internal) && files.topics.empty())
+        gaps.add("this user sees no topic",
+                 doubts_all("grant Describe and DescribeConfigs on the topics, or create one"));
     if (files.replica_sizes.empty() && live.replica_sizes.empty())
         gaps.add("the sizes of replicas and records are not read; add the output of "
-                 "`kafka-log-dirs --describe` with --from");
+                 "`kafka-log-dirs --describe` with --from",
+                 impacts::size);
     if (files.quotas.empty())
         gaps.add("client quotas are not read; if there are any, add the output of "
-                 "`kafka-configs --describe --entity-type users` (or clients) with --from");
+                 "`kafka-configs --describe --entity-type users` (or clients) with --from",
+                 impacts::quota);
     if (!broker.value("process.roles").empty() || (!broker.defined_keys.contains("process.roles") &&
                                                    broker.value("zookeeper.connect").empty()))
         report_unread_quorum(live, broker, files, gaps);

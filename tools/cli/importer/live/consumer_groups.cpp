@@ -52,14 +52,15 @@ void read_classic_members(rd_kafka_group_info const& info, GroupFacts& group, Co
         gaps.add(topics.empty() ? "these groups were rebalancing, so they get the default assignor "
                                   "and the topics of their committed offsets"
                                 : "these groups have a custom assignor, and get the default one",
-                 group.name);
+                 group.name, impacts::assignor);
 }
 
 LiveGroups listed_consumer_groups(PendingResult& listing, Origin const& origin, CoverageGaps& gaps)
 {
     auto const report = [&](rd_kafka_resp_err_t error) {
         gaps.add(fmt::format("groups may be missing, because a broker did not list them ({})",
-                             request_error_text(error)));
+                             request_error_text(error)),
+                 doubts_all("import the cluster again"));
     };
     if (listing.wait() != RD_KAFKA_RESP_ERR_NO_ERROR) {
         report(listing.wait());
@@ -77,7 +78,8 @@ LiveGroups listed_consumer_groups(PendingResult& listing, Origin const& origin, 
         if (rd_kafka_ConsumerGroupListing_state(listed) == RD_KAFKA_CONSUMER_GROUP_STATE_EMPTY)
             group.members = {0, origin, Precedence::observed};
         if (group.name.empty())
-            gaps.add("a group with an empty group.id is omitted");
+            gaps.add("a group with an empty group.id is omitted",
+                     harmless("current clients cannot join such a group"));
         else
             groups.emplace(group.name, group);
     }
@@ -88,11 +90,12 @@ void read_group_description(rd_kafka_group_info const& info, LiveGroups& groups,
 {
     auto const found = groups.find(info.group);
     if (found == groups.end()) {
-        gaps.add("these groups were not listed as consumer groups, and are omitted", info.group);
+        gaps.add("these groups were not listed as consumer groups, and are omitted", info.group,
+                 harmless("they belong to other protocols, such as that of Kafka Connect"));
     } else if (info.err != RD_KAFKA_RESP_ERR_NO_ERROR) {
         gaps.add(fmt::format("these groups could not be described ({}), and are omitted",
                              request_error_text(info.err)),
-                 info.group);
+                 info.group, doubts_all("grant Describe on them"));
         groups.erase(found);
     } else if (std::string_view(info.state) == "Dead") {
         // DescribeGroups reports a listed group as dead if it uses the protocol of KIP-848.
@@ -146,7 +149,7 @@ void read_topics_from_offsets(ClusterAccess const& access, std::span<GroupFacts*
             else
                 gaps.add(fmt::format("the topics of these groups could not be read ({})",
                                      request_error_text(error)),
-                         groups[i]->name);
+                         groups[i]->name, doubts_all("grant Describe on them and their topics"));
         }
         groups = groups.subspan(count);
     }
@@ -169,7 +172,8 @@ std::vector<GroupFacts> read_live_groups(AdminClient const& client, CoverageGaps
         for (auto const& info : std::span(list->groups, static_cast<std::size_t>(list->group_cnt)))
             read_group_description(info, groups, gaps);
     else if (!groups.empty())
-        gaps.add(fmt::format("the groups could not be described ({})", request_error_text(error)));
+        gaps.add(fmt::format("the groups could not be described ({})", request_error_text(error)),
+                 doubts_all("import the cluster again"));
 
     std::vector<GroupFacts> result;
     result.reserve(groups.size());

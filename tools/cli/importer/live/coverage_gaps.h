@@ -12,16 +12,21 @@ namespace odradek::importer {
 
 class CoverageGaps {
 public:
-    void add(std::string const& message) { names_[message]; }
+    void add(std::string const& message, Impact impact) { gaps_.try_emplace(message, impact); }
     // The note lists the first few names after the message.
-    void add(std::string const& message, std::string name)
+    void add(std::string const& message, std::string name, Impact impact)
     {
-        names_[message].insert(std::move(name));
+        gaps_.try_emplace(message, impact).first->second.names.insert(std::move(name));
     }
     void write_notes(Origin const& origin, Facts& facts) const;
 
 private:
-    std::map<std::string, std::set<std::string>> names_;
+    struct Gap {
+        Impact impact;
+        std::set<std::string> names{};
+    };
+
+    std::map<std::string, Gap> gaps_;  // By message.
 };
 
 }  // namespace odradek::importer

@@ -143,8 +143,10 @@ private:
         if (inferred.version)
             versions_.insert(*inferred.version);
         if (inferred.has_unknown_keys)
-            gaps_.add("the brokers define unknown configuration keys; they may run a newer release "
-                      "than the scenario's, or a vendor's distribution");
+            gaps_.add(
+                "the brokers define unknown configuration keys; they may run a newer release "
+                "than the scenario's, or a vendor's distribution",
+                harmless("a known extension of storage or replication is a difference of its own"));
     }
 
     void read_topics(std::span<rd_kafka_metadata_topic const> topics)
@@ -152,7 +154,8 @@ private:
         std::vector<std::string> names;
         for (auto const& topic : topics) {
             if (topic.partition_cnt == 0 || *topic.topic == '\0') {
-                gaps_.add("these topics have no partition metadata, and are omitted", topic.topic);
+                gaps_.add("these topics have no partition metadata, and are omitted", topic.topic,
+                          doubts_all("grant Describe on them, or import the cluster again"));
                 continue;
             }
             names.emplace_back(topic.topic);
@@ -179,7 +182,8 @@ private:
                 responsive_.contains(broker.id) ? read_log_dirs(client_.access(), broker, oldest)
                                                 : std::nullopt;
             if (!read) {
-                gaps_.add("the log directories of these brokers could not be read", id);
+                gaps_.add("the log directories of these brokers could not be read", id,
+                          impacts::size);
                 continue;
             }
             live_.replica_sizes.insert(live_.replica_sizes.end(), read->replicas.begin(),
@@ -193,7 +197,7 @@ private:
                          Fact<std::int64_t>{*read->capacity, origin_, Precedence::observed}});
             else
                 gaps_.add("the disk sizes of these brokers are not read; set them with --disk-size",
-                          id);
+                          id, impacts::size);
         }
     }
 
@@ -216,7 +220,8 @@ private:
     void report_version()
     {
         if (versions_.empty()) {
-            gaps_.add("the brokers did not reveal their Kafka version; set it with --kafka");
+            gaps_.add("the brokers did not reveal their Kafka version; set it with --kafka",
+                      impacts::recent_version);
             return;
         }
         live_.kafka_versions.push_back(
@@ -224,7 +229,7 @@ private:
         if (versions_.size() > 1)
             for (kafka::KafkaVersion const version : versions_)
                 gaps_.add("the brokers run several Kafka versions, and the oldest is imported",
-                          to_string(version));
+                          to_string(version), impacts::recent_version);
     }
 
     void add_cluster_setting(Setting const& setting)
@@ -237,9 +242,11 @@ private:
                               DescribedConfig const& config)
     {
         if (config.error != RD_KAFKA_RESP_ERR_NO_ERROR)
-            gaps_.add(fmt::format("the {} could not be read (DescribeConfigs: {})", subject,
-                                  request_error_text(config.error)),
-                      name);
+            gaps_.add(
+                fmt::format("the {} could not be read (DescribeConfigs: {})", subject,
+                            request_error_text(config.error)),
+                name,
+                doubts_all("grant DescribeConfigs to this user, or use another --command-config"));
     }
 
     [[noreturn]] void fail(std::string problem, std::string remedy) const

@@ -105,7 +105,7 @@ void estimate_record_rates(AdminClient const& client, std::set<std::int32_t> con
         if (missing > 0)
             gaps.add(count > 0 ? "the rates of these topics are extrapolated from some partitions"
                                : "the rates of these topics could not be measured",
-                     topic.name);
+                     topic.name, impacts::size);
     }
 }
 

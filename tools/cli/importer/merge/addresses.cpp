@@ -1,5 +1,5 @@
-#include "tools/cli/importer/merge/addresses.h"
-
+// Advertised addresses that cannot work. The simulation has no addresses, so a scenario would
+// otherwise pass although the real cluster cannot replicate.
 #include <map>
 
 #include "model/base/config/values.h"
@@ -51,7 +51,10 @@ Origin advertised_origin(NodeFacts const& node)
     return origin;
 }
 
-}  // namespace
+struct AddressProblem {
+    Origin origin;
+    std::string text;
+};
 
 std::vector<AddressProblem> address_problems(Facts const& facts, ClusterPlan const& plan)
 {
@@ -83,11 +86,14 @@ std::vector<AddressProblem> address_problems(Facts const& facts, ClusterPlan con
     return problems;
 }
 
+}  // namespace
+
 void check_addresses(Merge& merge)
 {
     for (auto const& [origin, text] : address_problems(merge.facts, merge.plan))
         merge.ledger.difference(origin, "advertised.listeners",
-                                text + "; the simulated brokers can all be reached");
+                                text + "; the simulated brokers can all be reached",
+                                doubts_all("correct advertised.listeners"));
 }
 
 }  // namespace odradek::importer

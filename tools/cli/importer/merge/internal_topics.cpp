@@ -63,9 +63,13 @@ void check_internal_settings(InternalTopic const& internal, Settings const& sett
                                     ->exists_in(target.kafka);
         if (!is_applied && !is_unused && setting.value != simulated &&
             (fixed != internal.fixed.end() || !merge.is_inherited(setting)))
-            merge.ledger.difference(setting, fmt::format("not applied to {}, which takes its "
-                                                         "settings from the simulated brokers",
-                                                         internal.name));
+            merge.ledger.difference(setting,
+                                    fmt::format("not applied to {}, which takes its "
+                                                "settings from the simulated brokers",
+                                                internal.name),
+                                    key.starts_with("segment.") || key == "compression.type"
+                                        ? harmless("it changes only the layout of the files")
+                                        : doubts_faults());
     }
 }
 
@@ -133,7 +137,8 @@ void check_internal_topics(Merge& merge)
     if (!plan.groups_work)
         merge.ledger.difference(broker[offsets_factor].origin, offsets_factor,
                                 "exceeds the number of brokers, so consumer groups cannot work, "
-                                "and the scenario has none; lower it, or define the other brokers");
+                                "and the scenario has none; lower it, or define the other brokers",
+                                doubts_all());
     // The validation of a scenario looks for these keys in cluster.config.
     for (InternalTopic const& internal : simulated_internal_topics()) {
         std::string const key = internal.prefix + "replication.factor";

@@ -80,7 +80,8 @@ public:
              {&inventory_.any_broker, &inventory_.any_controller, &cluster}) {
             read_topology(*shared);
             if (shared->rack)
-                ledger_.difference(*shared->rack, "omitted, because the broker's ID is unknown");
+                ledger_.difference(*shared->rack, "omitted, because the broker's ID is unknown",
+                                   doubts_zones("state node.id, or use --racks"));
         }
         inventory_.cluster_settings = std::move(cluster.settings);
         return std::move(inventory_);
@@ -211,8 +212,10 @@ private:
         }
         auto const migration = choose(extract(server, "zookeeper.metadata.migration.enable"));
         if (migration && kafka::lower(migration->value) == "true")
-            ledger_.difference(*migration, "the migration to KRaft is not imported; the scenario "
-                                           "stays in one mode unless you add a `migrate` step");
+            ledger_.difference(*migration,
+                               "the migration to KRaft is not imported; the scenario "
+                               "stays in one mode unless you add a `migrate` step",
+                               doubts_faults());
     }
 
     void read_roles(Setting const& roles, ServerRecord& server)

@@ -23,6 +23,20 @@ bool has_key_prefix(std::string_view key, std::initializer_list<std::string_view
                        [&](std::string_view prefix) { return key.starts_with(prefix); });
 }
 
+Impact unsimulated_key_impact(std::string_view key)
+{
+    if (has_key_prefix(key, {"authorizer.class.", "alter.config.policy.", "create.topic.policy.",
+                             "delete.topic.enable"}))
+        return impacts::access_control;
+    if (has_key_prefix(key, {"controller_mutation_rate", "client.quota.callback."}))
+        return impacts::quota;
+    if (has_key_prefix(key, {"group.streams.", "streams."}))
+        return harmless("the scenario has no streams group");
+    if (key.ends_with(".compression.codec"))
+        return harmless("it changes only the size of an internal topic");
+    return doubts_all();
+}
+
 bool is_server_scope(kafka::Scope scope)
 {
     return scope == kafka::Scope::broker || scope == kafka::Scope::controller;
@@ -36,7 +50,8 @@ void record_unknown_key(Setting const& setting, kafka::Scope scope, Ledger& ledg
               "confluent.balancer.enable", "remote.log.msk.", "redpanda.remote.", "write.caching",
               "diskless.enable", "elasticstream.enable", "internal.segment.bytes"});
     if (changes_replication && !setting.value.empty() && kafka::lower(setting.value) != "false")
-        ledger.difference(setting, "this extension of storage or replication is not simulated");
+        ledger.difference(setting, "this extension of storage or replication is not simulated",
+                          doubts_all());
     else if (has_key_prefix(key, {"listener.name.", "config.providers.", "super.users",
                                   "allow.everyone.", "ssl.", "sasl."}))
         ledger.ignore(setting, "no effect in a simulation");
@@ -121,10 +136,12 @@ bool screen_value(Setting const& setting, kafka::ConfigKey const& key, Target co
     } else if (is_default) {
         ledger.ignore(setting, "a default that is not simulated");
     } else if (!is_supported || problems.front().not_simulated) {
-        ledger.difference(setting, "not simulated, so Kafka's default applies");
+        ledger.difference(setting, "not simulated, so Kafka's default applies",
+                          unsimulated_key_impact(key.name));
     } else if (setting.origin.line == 0) {
         // A running cluster has accepted the value, and there is no file to correct.
-        ledger.difference(setting, "invalid in the simulated version, so Kafka's default applies");
+        ledger.difference(setting, "invalid in the simulated version, so Kafka's default applies",
+                          doubts_all("choose the version with --kafka"));
     } else {
         refuse_config_value(setting, problems.front());
     }
@@ -163,7 +180,8 @@ bool screen_setting(Setting const& setting, kafka::Scope scope, Target const& ta
                                         "remote.log.metadata.manager.impl.prefix"}) &&
              !is_default && key->default_in(target.kafka) != setting.value)
         ledger.difference(setting,
-                          "only Kafka's topic-based manager, with rlmm.config.*, is simulated");
+                          "only Kafka's topic-based manager, with rlmm.config.*, is simulated",
+                          doubts_all());
     else if (auto const reason = why_irrelevant(*key, scope, target); !reason.empty())
         ledger.ignore(setting, std::string{reason});
     else if (!key->exists_in(target.kafka))

@@ -16,8 +16,8 @@ void Ledger::record(Subject subject, Entry entry)
     if (subject.first.file.empty())
         return;
     auto const rank = [](Entry const& e) {
-        return std::tuple{!e.is_default, e.status == Note::Kind::difference,
-                          e.status == Note::Kind::used};
+        return std::tuple{!e.is_default, is_difference(e.status),
+                          has_kind(e.status, Note::Kind::used)};
     };
     Entry& recorded = entries_.try_emplace(std::move(subject), entry).first->second;
     if (rank(entry) > rank(recorded))
@@ -32,9 +32,9 @@ void Ledger::record(Setting const& setting, Note::Kind status, std::string reaso
 
 void Ledger::add(Note const& note)
 {
-    if (note.kind == Note::Kind::difference)
-        difference(note.origin, note.subject, note.reason);
-    record({note.origin, note.subject}, {note.kind, note.reason});
+    if (auto const* const impact = std::get_if<Impact>(&note.status))
+        difference(note.origin, note.subject, note.reason, *impact);
+    record({note.origin, note.subject}, {note.status, note.reason});
 }
 
 void Ledger::use(Setting const& setting, std::string reason)
@@ -50,14 +50,18 @@ void Ledger::ignore(Setting const& setting, std::string reason)
         record(setting, Note::Kind::ignored, std::move(reason));
 }
 
-void Ledger::difference(Setting const& setting, std::string reason)
+void Ledger::difference(Setting const& setting, std::string reason, Impact impact)
 {
-    add({setting.origin, Note::Kind::difference, input_key(setting), std::move(reason)});
+    add({setting.origin, impact, input_key(setting), std::move(reason)});
 }
 
-void Ledger::difference(Origin const& origin, std::string subject, std::string const& reason)
+void Ledger::difference(Origin const& origin, std::string subject, std::string const& reason,
+                        Impact impact)
 {
-    differences_[reason].emplace(origin, std::move(subject));
+    Impact& recorded =
+        differences_[reason].try_emplace({origin, std::move(subject)}, impact).first->second;
+    if (!recorded.scope())
+        recorded = impact;
 }
 
 }  // namespace odradek::importer

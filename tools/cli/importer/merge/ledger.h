@@ -3,7 +3,6 @@
 #pragma once
 
 #include <map>
-#include <set>
 #include <string>
 #include <utility>
 
@@ -18,8 +17,9 @@ std::string input_key(Setting const& setting);
 class Ledger {
 public:
     using Subject = std::pair<Origin, std::string>;
+    using Occurrences = std::map<Subject, Impact>;
     struct Entry {
-        Note::Kind status{};
+        Note::Status status{};
         std::string reason{};
         bool is_default{false};  // A running cluster lists the key, but it is not set.
     };
@@ -29,19 +29,20 @@ public:
     void add(Note const& note);
     void use(Setting const& setting, std::string reason = {});
     void ignore(Setting const& setting, std::string reason);
-    void difference(Setting const& setting, std::string reason);
+    void difference(Setting const& setting, std::string reason, Impact impact);
     // A difference that is not about one setting. `subject`, such as a topic, may be empty.
-    void difference(Origin const& origin, std::string subject, std::string const& reason);
+    void difference(Origin const& origin, std::string subject, std::string const& reason,
+                    Impact impact);
 
     std::map<Subject, Entry> const& entries() const { return entries_; }
-    std::map<std::string, std::set<Subject>> const& differences() const { return differences_; }
+    std::map<std::string, Occurrences> const& differences() const { return differences_; }
 
 private:
     void record(Subject subject, Entry entry);
     void record(Setting const& setting, Note::Kind status, std::string reason);
 
     std::map<Subject, Entry> entries_;
-    std::map<std::string, std::set<Subject>> differences_;  // By reason.
+    std::map<std::string, Occurrences> differences_;  // By reason.
 };
 
 }  // namespace odradek::importer

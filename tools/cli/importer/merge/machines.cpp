@@ -35,8 +35,10 @@ PlannedMachine plan_machine(Settings const& hardware, Ledger& ledger)
                 result = {*value, setting.origin, setting.precedence, setting.reason};
                 ledger.use(setting);
             } else {
-                ledger.difference(setting, "not a size that can be simulated, so the machine has "
-                                           "the default");
+                ledger.difference(setting,
+                                  "not a size that can be simulated, so the machine has "
+                                  "the default",
+                                  doubts_all("write it like 4Gi or 500m"));
             }
         }
         return result;
@@ -54,7 +56,8 @@ PlannedMachine plan_machine(Settings const& hardware, Ledger& ledger)
         if (machine.memory_bytes)
             ledger.difference(machine.heap_bytes->origin, "",
                               "the heap leaves no memory for anything else, so the container can "
-                              "be killed; the simulated machine has twice that memory");
+                              "be killed; the simulated machine has twice that memory",
+                              doubts_all("lower the heap"));
         machine.memory_bytes = assume(2 * machine.heap_bytes->value, "twice the heap");
     }
     return machine;

@@ -41,7 +41,8 @@ void fit_remote_metadata_topic(Merge& merge, Origin const& origin)
     merge.plan.config[key] = {{std::to_string(merge.plan.broker_count())}, key};
     merge.ledger.difference(origin, key,
                             "exceeds the number of brokers, so tiered storage cannot work; the "
-                            "scenario lowers it");
+                            "scenario lowers it",
+                            doubts_all("lower it in the cluster too"));
 }
 
 // The inputs may not show the retention that a topic inherits from its brokers.
@@ -57,7 +58,8 @@ void fit_local_retention(Merge& merge)
         if (!problem || problem->key != key)
             continue;
         merge.ledger.difference(topic.config.at(key),
-                                "not applied, because it exceeds the simulated brokers' retention");
+                                "not applied, because it exceeds the simulated brokers' retention",
+                                doubts_all("import the brokers' retention"));
         topic.config.erase(key);
     }
 }
@@ -78,7 +80,8 @@ void plan_tiered_storage(Merge& merge)
         }
     if (enabling.empty() || plan.target.zookeeper) {
         for (Setting const& setting : enabling)
-            merge.ledger.difference(setting, "tiered storage is not simulated in ZooKeeper mode");
+            merge.ledger.difference(setting, "tiered storage is not simulated in ZooKeeper mode",
+                                    doubts_all());
         return;
     }
     Setting const& first = enabling.front();
@@ -89,8 +92,10 @@ void plan_tiered_storage(Merge& merge)
                                    key};
     if (has_exception || (!is_shared && plan.config_is_complete))
         merge.ledger.difference(
-            first, "tiered topics need " + key +
-                       " on all brokers and controllers; some lack it, but not in the scenario");
+            first,
+            "tiered topics need " + key +
+                " on all brokers and controllers; some lack it, but not in the scenario",
+            doubts_all("set it on all of them"));
     fit_remote_metadata_topic(merge, first.origin);
     fit_local_retention(merge);
 }
@@ -104,7 +109,8 @@ void check_cordoned_paths(Merge& merge)
         for (auto const& problem : kafka::check_storage_rules(merge.plan.target.kafka, config))
             if (problem.key == key && !config.contains("log.dirs"))
                 for (Setting const& setting : extract_server_key(merge.plan, key))
-                    merge.ledger.difference(setting, "not applied, because log.dirs is unknown");
+                    merge.ledger.difference(setting, "not applied, because log.dirs is unknown",
+                                            doubts_all("import log.dirs"));
     }
 }
 

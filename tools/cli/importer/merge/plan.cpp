@@ -41,7 +41,8 @@ void plan_zookeeper_config(Merge& merge)
         else if (simulated.contains(setting.key))
             settings.push_back(setting);
         else if (setting.key == "forceSync" && setting.value == "no")
-            merge.ledger.difference(setting, "the simulated ZooKeeper always flushes its log");
+            merge.ledger.difference(setting, "the simulated ZooKeeper always flushes its log",
+                                    doubts_faults("remove forceSync=no"));
         else
             merge.ledger.ignore(setting, "no effect in a simulation");
     for (auto const& [key, statements] : group_by_key(settings)) {

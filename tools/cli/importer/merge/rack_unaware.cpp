@@ -28,7 +28,8 @@ void plan_rack_unaware_placement(Merge& merge)
         if (replicas_left < 0) {
             merge.ledger.difference(*origin, "",
                                     "there are too many replicas to list, so some topics are "
-                                    "spread over the zones as with rack awareness");
+                                    "spread over the zones as with rack awareness",
+                                    doubts_zones("enable rack awareness"));
             break;
         }
         std::vector<std::vector<std::int32_t>> lists;
@@ -45,7 +46,8 @@ void plan_rack_unaware_placement(Merge& merge)
     }
     merge.ledger.difference(*origin, "",
                             "the brokers have no broker.rack, but Kafka's internal topics are "
-                            "simulated with one replica in each zone");
+                            "simulated with one replica in each zone",
+                            doubts_zones("enable rack awareness"));
 }
 
 }  // namespace odradek::importer

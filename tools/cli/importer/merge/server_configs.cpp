@@ -126,7 +126,8 @@ private:
         if (!stated.value.empty())
             merge_.ledger.difference(
                 stated.origin, "",
-                "the volume sizes are not applied, because log.dirs has another number of entries");
+                "the volume sizes are not applied, because log.dirs has another number of entries",
+                doubts_all("give each volume one entry"));
         if (count > 1 && !broker.disk_bytes)
             broker.directory_bytes =
                 assume(std::vector<std::int64_t>(count), "each log directory has its own disk");
@@ -292,7 +293,8 @@ private:
                         broker_entry->second,
                         fmt::format("in a new Kafka {} cluster, and so in the scenario, the "
                                     "controller's value ({}) applies instead of the broker's",
-                                    to_string(version), value));
+                                    to_string(version), value),
+                        impacts::as_deployed);
         }
     }
 

@@ -38,8 +38,10 @@ void compare_with_running_default(Settings& statements, Ledger& ledger)
     bool is_outdated = false;
     for (auto const& [file, setting] : strongest_by_file(statements))
         if (setting->precedence == Precedence::declared && setting->value != running->value) {
-            ledger.difference(*setting, "not applied, because the running cluster has Kafka's "
-                                        "default; a restart with this file would change that");
+            ledger.difference(*setting,
+                              "not applied, because the running cluster has Kafka's "
+                              "default; a restart with this file would change that",
+                              doubts_rolling_restart("make the file agree with the cluster"));
             is_outdated = true;
         }
     if (is_outdated)

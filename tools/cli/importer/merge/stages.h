@@ -37,7 +37,8 @@ struct Merge {
     // Reports that a command-line option replaces a statement of the inputs.
     void report_override(std::string const& option, Origin const& origin, std::string subject)
     {
-        ledger.difference(origin, std::move(subject), "overridden by " + option);
+        ledger.difference(origin, std::move(subject), "overridden by " + option,
+                          impacts::requested);
     }
 };
 

@@ -55,7 +55,8 @@ private:
         if (!reason.empty())
             merge_.ledger.difference(replicas.front()->origin, "topic " + replicas.front()->topic,
                                      "its stored data only reduces the disks' capacity, because " +
-                                         reason);
+                                         reason,
+                                     impacts::size);
         for (ReplicaSize const* const replica : replicas)
             if (plan_.broker_ids.contains(replica->broker) && replica->bytes != 0)
                 omitted_bytes_[plan_.broker_ids.at(replica->broker)] += replica->bytes;

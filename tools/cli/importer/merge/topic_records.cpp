@@ -32,26 +32,31 @@ ReplicaStatement replicas_after_reassignment(PartitionFacts const& partition)
 void report_partition_state(std::string const& name, PartitionFacts const& partition,
                             Ledger& ledger)
 {
-    auto const report = [&](std::string const& reason) {
-        ledger.difference(partition.origin, name, reason);
+    auto const report = [&](std::string const& reason, Impact impact) {
+        ledger.difference(partition.origin, name, reason, impact);
     };
     bool const is_moving = !partition.adding.empty() || !partition.removing.empty();
     if (is_moving)
-        report("a reassignment is in progress, but the scenario starts with its result");
+        report("a reassignment is in progress, but the scenario starts with its result",
+               harmless("the verdict concerns the assignment that stays"));
     if (partition.leader == -1)
-        report("offline without a leader, but the scenario starts with all partitions online");
+        report("offline without a leader, but the scenario starts with all partitions online",
+               doubts_all("repair the cluster, and import it again"));
     else if (partition.leader && !is_moving && partition.leader != partition.replicas.front())
-        report("the leader is not the preferred replica, which leads when the scenario starts");
+        report("the leader is not the preferred replica, which leads when the scenario starts",
+               harmless("the faults aim at whichever replica leads"));
     if (!partition.isr)
         return;
     std::set<std::int32_t> expected{partition.isr->begin(), partition.isr->end()};
     expected.insert(partition.adding.begin(), partition.adding.end());
     for (std::int32_t const id : partition.replicas)
         if (!expected.contains(id))
-            report(fmt::format(
-                "broker {} is out of sync, but the scenario starts with a full ISR, so it may "
-                "survive a failure that stops writes or loses records in the real cluster",
-                id));
+            report(
+                fmt::format(
+                    "broker {} is out of sync, but the scenario starts with a full ISR, so it may "
+                    "survive a failure that stops writes or loses records in the real cluster",
+                    id),
+                doubts_faults("import it again when all replicas are in sync"));
 }
 
 // A scenario creates its topics, and Kafka creates all partitions with the same replica count.
@@ -63,7 +68,8 @@ void derive_counts(std::string const& name, TopicRecord& topic, Ledger& ledger)
     if (sizes.size() > 1)
         ledger.difference(topic.origin, name,
                           "the partitions have different numbers of replicas, so all are reduced "
-                          "to the smallest number");
+                          "to the smallest number",
+                          impacts::weaker);
     for (auto& [index, replicas] : topic.replicas)
         replicas.resize(*sizes.begin());
     topic.replication_factor = {static_cast<std::int32_t>(*sizes.begin()), topic.origin};

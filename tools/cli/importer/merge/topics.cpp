@@ -124,7 +124,8 @@ private:
             return factor;
         merge_.ledger.difference(defaults_.at(key),
                                  "exceeds the number of brokers, so Kafka cannot create topics "
-                                 "with it; the scenario's topics have one replica on each broker");
+                                 "with it; the scenario's topics have one replica on each broker",
+                                 doubts_all("lower it, or define the other brokers"));
         return assume(plan_.broker_count(), "the number of brokers");
     }
 
@@ -157,8 +158,8 @@ private:
             if (Setting const* const stated = min_isr_of(topic);
                 stated != nullptr && stated->value != option_value &&
                 stated->precedence != Precedence::assumed)
-                merge_.ledger.difference(*stated,
-                                         "overridden by --min-isr for topic " + topic.name);
+                merge_.ledger.difference(*stated, "overridden by --min-isr for topic " + topic.name,
+                                         impacts::requested);
             topic.config[min_isr_key] = {{option_value}, min_isr_key};
         }
         plan_.topics.push_back(std::move(topic));
@@ -253,7 +254,8 @@ private:
                 configured_min_isr->value != setting.value) {
                 merge_.ledger.difference(
                     *configured_min_isr,
-                    "not applied to the topics that have Kafka's default in the running cluster");
+                    "not applied to the topics that have Kafka's default in the running cluster",
+                    harmless("the scenario has the value of the running cluster"));
                 setting.precedence = Precedence::dynamic;
                 topic.config[min_isr_key] = setting;
             }
@@ -266,7 +268,8 @@ private:
             merge_.ledger.difference(stated->origin, topic.name,
                                      "the scenario has the file's min.insync.replicas, but the "
                                      "topic's description lacks it, so the real value may be 1; "
-                                     "check it with kafka-configs --describe --all");
+                                     "check it with kafka-configs --describe --all",
+                                     doubts_faults());
     }
 
     void assign_replicas(PlannedTopic& topic, TopicRecord const& record)
@@ -282,7 +285,8 @@ private:
             topic.assignment.reason = "the unlisted partitions are placed round-robin";
             merge_.ledger.difference(record.origin, topic.name,
                                      "the input does not list all partitions, so the others are "
-                                     "placed round-robin");
+                                     "placed round-robin",
+                                     doubts_faults("describe the topic without a filter"));
         }
         for (std::int32_t index = 0; index < topic.partitions.value; ++index) {
             std::vector<std::int32_t>& replicas = topic.assignment.value.emplace_back();
@@ -310,7 +314,8 @@ private:
             std::int32_t const partition = parse_int32(parts[0], setting.origin, subject);
             auto const id = plan_.broker_ids.find(parse_int32(parts[1], setting.origin, subject));
             if (id == plan_.broker_ids.end())
-                merge_.ledger.difference(setting, "the entries of unknown brokers are omitted");
+                merge_.ledger.difference(setting, "the entries of unknown brokers are omitted",
+                                         harmless("a throttle applies only to brokers that exist"));
             else
                 renumbered.push_back(fmt::format("{}:{}", partition, id->second));
         }

@@ -47,9 +47,9 @@ private:
     static constexpr std::int32_t max_voters = 9;
     static constexpr std::int32_t max_brokers = 1'000;
 
-    void differs(Origin const& origin, std::int32_t id, std::string const& reason)
+    void differs(Origin const& origin, std::int32_t id, std::string const& reason, Impact impact)
     {
-        merge_.ledger.difference(origin, fmt::format("node {}", id), reason);
+        merge_.ledger.difference(origin, fmt::format("node {}", id), reason, impact);
     }
 
     void find_voters()
@@ -78,19 +78,22 @@ private:
         if (on_brokers > 0 && !plan_.combined)
             merge_.ledger.difference(plan_.quorum_size.origin, "",
                                      "the quorum mixes combined and dedicated controllers, but all "
-                                     "are simulated as dedicated, so none fails with a broker");
+                                     "are simulated as dedicated, so none fails with a broker",
+                                     doubts_faults());
     }
 
     void apply_voter_list(Fact<std::vector<std::int32_t>> const& listed, bool has_combined)
     {
         for (auto const& other : inventory_.voters)
             if (other.value != listed.value && other.precedence >= Precedence::declared)
-                merge_.ledger.difference(other.origin, "",
-                                         "this list of voters is replaced by the one at " +
-                                             place_of(listed.origin));
+                merge_.ledger.difference(
+                    other.origin, "",
+                    "this list of voters is replaced by the one at " + place_of(listed.origin),
+                    harmless("the stronger input describes the actual quorum"));
         for (std::int32_t const id : voters_)
             if (!std::binary_search(listed.value.begin(), listed.value.end(), id))
-                differs(listed.origin, id, "not a voter, so its controller role is not simulated");
+                differs(listed.origin, id, "not a voter, so its controller role is not simulated",
+                        impacts::observer);
         voters_ = {listed.value.begin(), listed.value.end()};
         for (std::int32_t const id : voters_) {
             auto const [at, is_new] = inventory_.servers.try_emplace(id);
@@ -103,8 +106,8 @@ private:
                 server = {.origin = listed.origin,
                           .is_broker = has_combined && !inventory_.lists_brokers};
             if (is_new && inventory_.is_deployed)
-                differs(listed.origin, id,
-                        "a voter that is not deployed, but runs in the scenario");
+                differs(listed.origin, id, "a voter that is not deployed, but runs in the scenario",
+                        doubts_faults("deploy it, or remove it from the voters"));
         }
         plan_.quorum_size = {static_cast<std::int32_t>(voters_.size()), listed.origin,
                              listed.precedence, listed.reason};
@@ -124,7 +127,8 @@ private:
             merge_.ledger.difference(size.origin, "",
                                      fmt::format("the quorum has {} servers, but at most {} are "
                                                  "simulated",
-                                                 size.value, max_voters));
+                                                 size.value, max_voters),
+                                     impacts::weaker);
             size.value = max_voters;
         }
     }
@@ -139,7 +143,8 @@ private:
                 refuse(server.origin, "the cluster has more than 1000 brokers",
                        "import a part of it");
             if (inventory_.is_deployed && !server.is_complete)
-                differs(server.origin, id, "not in the manifest, but runs in the scenario");
+                differs(server.origin, id, "not in the manifest, but runs in the scenario",
+                        doubts_faults("import its manifest"));
         }
         // Combined controllers run in the first brokers of a scenario.
         if (plan_.combined)
@@ -169,7 +174,8 @@ private:
                 differs(
                     inventory_.servers.at(id).origin, id,
                     "offline or fenced, or in no ISR, but healthy in the scenario, which therefore "
-                    "tolerates more failures; to stop it, uncomment the step in \"timeline\"");
+                    "tolerates more failures; to stop it, uncomment the step in \"timeline\"",
+                    doubts_faults("repair the cluster, and import it again"));
             }
     }
 
@@ -252,7 +258,8 @@ private:
             merge_.ledger.difference(
                 {}, "--brokers",
                 fmt::format("raised to {}, because each combined controller needs a broker",
-                            requested));
+                            requested),
+                harmless("the real cluster has these brokers too"));
         }
         bool const is_fewer = requested < std::ssize(brokers_);
         if (is_fewer || (inventory_.lists_brokers && requested != std::ssize(brokers_)))
@@ -295,7 +302,8 @@ private:
         }
         if (!changes.empty())
             merge_.ledger.difference(
-                {}, "", fmt::format("broker IDs are renumbered: {}", fmt::join(changes, ", ")));
+                {}, "", fmt::format("broker IDs are renumbered: {}", fmt::join(changes, ", ")),
+                harmless("an ID only names a broker"));
     }
 
     void add_dedicated_controllers()
@@ -340,7 +348,8 @@ private:
                     racks.origin, "",
                     fmt::format("the racks of some servers are unknown, so they "
                                 "have {}; import their files, or use --racks",
-                                allows_gaps ? "none" : "the rack \"unknown\""));
+                                allows_gaps ? "none" : "the rack \"unknown\""),
+                    doubts_zones());
         }
         return racks;
     }
@@ -394,7 +403,7 @@ private:
             auto const& rack = inventory_.servers.at(id).rack;
             if (rack && !requested_racks.empty() && rack->precedence >= Precedence::declared &&
                 rack->value != requested_racks[index % requested_racks.size()])
-                merge_.ledger.difference(*rack, "overridden by --racks");
+                merge_.ledger.difference(*rack, "overridden by --racks", impacts::requested);
         }
         choose_quorum_racks(described.value);
     }

@@ -44,7 +44,8 @@ std::optional<Fact<KafkaVersion>> stated_version(Merge& merge)
     for (auto const& other : versions)
         if (chosen && other.value != chosen->value && other.precedence >= Precedence::declared)
             merge.ledger.difference(other.origin, "Kafka " + to_string(other.value),
-                                    "the inputs name several versions, but only one is simulated");
+                                    "the inputs name several versions, but only one is simulated",
+                                    harmless("the strongest input names the version that runs"));
     return chosen;
 }
 
@@ -117,7 +118,8 @@ void choose_metadata_mode(Merge& merge, std::optional<Fact<KafkaVersion>> const&
         if (inventory.has_kraft_node)
             merge.ledger.difference(inventory.zookeeper_hosts.origin, "",
                                     "the cluster has both ZooKeeper-mode and KRaft nodes, but the "
-                                    "scenario runs all brokers in ZooKeeper mode");
+                                    "scenario runs all brokers in ZooKeeper mode",
+                                    doubts_all("import it again after the migration"));
     } else if (!inventory.has_kraft_node && inventory.voters.empty() && facts.features.empty() &&
                inventory.bootstrap_controllers.value == 0) {
         zookeeper = inventory.has_empty_roles || !facts.zookeeper_counts.empty() ||
@@ -195,7 +197,11 @@ void plan_version(Merge& merge)
         merge.ledger.difference(version.origin, "",
                                 fmt::format("Kafka {} is not simulated, so the scenario has the "
                                             "defaults, bugs and fixes of {}",
-                                            to_string(version.value), to_string(target.kafka)));
+                                            to_string(version.value), to_string(target.kafka)),
+                                version.value >= kafka::KafkaVersion{3, 0} &&
+                                        version.value < target.kafka
+                                    ? impacts::recent_version
+                                    : doubts_faults("accept that version with --kafka"));
 }
 
 void plan_features(Merge& merge)
@@ -232,8 +238,10 @@ void plan_features(Merge& merge)
         if (supports_feature(chosen, plan.target.kafka))
             plan.features.emplace(key, chosen);
         else
-            merge.ledger.difference(chosen, "the simulated version does not have this feature "
-                                            "level, so its default applies");
+            merge.ledger.difference(chosen,
+                                    "the simulated version does not have this feature "
+                                    "level, so its default applies",
+                                    doubts_faults("choose the version with --kafka"));
     }
 }
 

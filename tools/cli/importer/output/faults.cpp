@@ -38,7 +38,8 @@ bool reports_assumed_majority(ClusterPlan const& plan, std::string const& rack, 
                       fmt::format("the rack {} is assumed to have {} of the quorum's {} servers, "
                                   "so its loss stops the cluster; if they run elsewhere, correct "
                                   "their \"racks\"",
-                                  rack, members, quorum.value.size()));
+                                  rack, members, quorum.value.size()),
+                      impacts::weaker);
     return true;
 }
 
@@ -149,7 +150,8 @@ FaultTimeline make_fault_timeline(ClusterPlan const& plan, WrittenTopic const& t
     } else if (plan.readiness_seconds) {
         ledger.difference(plan.readiness_seconds->origin, "",
                           "the scenario has no rolling restart; if you add one, set its "
-                          "readinessDelay to this value");
+                          "readinessDelay to this value",
+                          harmless("a rolling restart without the delay is harsher"));
     }
     timeline.comment += '.';
     if (delay > 0)

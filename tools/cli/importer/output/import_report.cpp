@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 #include <set>
 
 #include <fmt/format.h>
@@ -34,11 +35,36 @@ std::string origin_members(Origin const& origin)
     return fmt::format(R"("file": {}, "line": {})", json_string(origin.file), origin.line);
 }
 
-std::string_view status_name(Note::Kind status)
+std::string_view status_name(Note::Status const& status)
 {
-    return status == Note::Kind::used      ? "used"
-           : status == Note::Kind::ignored ? "ignored"
-                                           : "difference";
+    return is_difference(status)                ? "difference"
+           : has_kind(status, Note::Kind::used) ? "used"
+                                                : "ignored";
+}
+
+// Has the first subjects and the first position in the input.
+std::string difference_message(Ledger::Occurrences const& occurrences, std::string const& reason)
+{
+    std::set<std::string> subjects;
+    for (auto const& [origin, subject] : std::views::keys(occurrences))
+        if (!subject.empty())
+            subjects.insert(subject);
+    Origin const& first = occurrences.begin()->first.first;
+    return reason_about(abridged_list(subjects, 10), reason) +
+           (first.file.empty() ? "" : " (" + place_of(first) + ")");
+}
+
+std::string_view doubt_scope_name(kafka::DoubtScope scope)
+{
+    auto names = std::views::split(kafka::doubt_scope_names, ' ');
+    return std::string_view{*std::ranges::next(names.begin(), std::to_underlying(scope))};
+}
+
+std::string impact_member(Impact impact)
+{
+    return impact.scope()
+               ? fmt::format(R"("doubt": "{}")", doubt_scope_name(*impact.scope()))
+               : fmt::format(R"("harmless": {})", json_string(std::string{impact.text()}));
 }
 
 }  // namespace
@@ -64,16 +90,29 @@ std::string cluster_summary(ClusterPlan const& plan)
 std::vector<std::string> difference_messages(Ledger const& ledger)
 {
     std::vector<std::string> messages;
-    for (auto const& [reason, occurrences] : ledger.differences()) {
-        std::set<std::string> subjects;
-        for (auto const& [origin, subject] : occurrences)
-            if (!subject.empty())
-                subjects.insert(subject);
-        Origin const& first = occurrences.begin()->first;
-        messages.push_back(reason_about(abridged_list(subjects, 10), reason) +
-                           (first.file.empty() ? "" : " (" + place_of(first) + ")"));
-    }
+    for (auto const& [reason, occurrences] : ledger.differences())
+        messages.push_back(difference_message(occurrences, reason));
     return messages;
+}
+
+Element doubts_section(Ledger const& ledger)
+{
+    std::map<std::pair<kafka::DoubtScope, std::string>, Ledger::Occurrences> doubts;
+    for (auto const& [reason, occurrences] : ledger.differences())
+        for (auto const& [subject, impact] : occurrences)
+            if (impact.scope())
+                doubts[{*impact.scope(), impact.text().empty()
+                                             ? reason
+                                             : fmt::format("{}; {}", reason, impact.text())}]
+                    .emplace(subject, impact);
+    Element section = Element::array("doubts");
+    section.comment = "These differences can hide a failure, so the scenario cannot pass. Import "
+                      "the missing input, or correct the scenario and delete the entry.";
+    for (auto const& [doubt, occurrences] : doubts)
+        section.add(Element::object(
+            "", {Element::text("about", std::string{doubt_scope_name(doubt.first)}),
+                 Element::text("reason", difference_message(occurrences, doubt.second))}));
+    return section;
 }
 
 std::vector<std::string> option_warnings(ClusterPlan const& plan)
@@ -108,7 +147,7 @@ std::string ignored_comments(Ledger const& ledger)
 {
     std::map<std::string, std::set<std::string>> by_reason;
     for (auto const& [subject, entry] : ledger.entries())
-        if (entry.status == Note::Kind::ignored && !entry.is_default)
+        if (has_kind(entry.status, Note::Kind::ignored) && !entry.is_default)
             by_reason[entry.reason].insert(subject.second.empty() ? place_of(subject.first)
                                                                   : subject.second);
     if (by_reason.empty())
@@ -132,9 +171,10 @@ std::string import_report_json(Ledger const& ledger, Element const& scenario)
                                           json_string(pointer), json_string(reason)));
     std::vector<std::string> differences;
     for (auto const& [reason, occurrences] : ledger.differences())
-        for (auto const& [origin, subject] : occurrences)
-            differences.push_back(fmt::format(R"({{{}, "message": {}}})", origin_members(origin),
-                                              json_string(reason_about(subject, reason))));
+        for (auto const& [subject, impact] : occurrences)
+            differences.push_back(fmt::format(
+                R"({{{}, "message": {}, {}}})", origin_members(subject.first),
+                json_string(reason_about(subject.second, reason)), impact_member(impact)));
     auto const list = [](std::vector<std::string> const& items) {
         return items.empty() ? "[]" : fmt::format("[\n    {}\n  ]", fmt::join(items, ",\n    "));
     };

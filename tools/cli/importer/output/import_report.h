@@ -16,6 +16,9 @@ std::string cluster_summary(ClusterPlan const& plan);
 // first position in the input.
 std::vector<std::string> difference_messages(Ledger const& ledger);
 
+// The scenario's "doubts": the differences that can hide a failure, each with its remedy.
+Element doubts_section(Ledger const& ledger);
+
 // One message for each option that left imported topics unchanged.
 std::vector<std::string> option_warnings(ClusterPlan const& plan);
 

@@ -84,7 +84,8 @@ public:
         } else {
             ledger_.difference(consumer.origin, "group " + consumer.group.value,
                                "simulated as one consumer without a group, because the cluster "
-                               "cannot create __consumer_offsets");
+                               "cannot create __consumer_offsets",
+                               doubts_all());
             use_java_consumer(consumer, ledger_);
             consumer.fields.clear();
             consumer.config.erase("enable.auto.commit");
@@ -106,7 +107,8 @@ public:
             if (!applies && !config.empty())
                 ledger_.difference(config.begin()->second.origin, "",
                                    "the quota applies to no simulated client; set a workload's "
-                                   "\"user\" or client.id");
+                                   "\"user\" or client.id",
+                                   impacts::quota);
         }
         return std::move(result_);
     }

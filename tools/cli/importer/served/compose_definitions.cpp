@@ -157,11 +157,12 @@ private:
                 changes_security(command);
             changes_any = changes_any || changes;
             if (writes_records(command) && target.value_or(cluster) == cluster)
-                definition.facts.notes.push_back({command.origin, Note::Kind::difference, "",
-                                                  "the records of this command are not written"});
+                definition.facts.notes.push_back(
+                    {command.origin, harmless("the checks cover the records that clients write"),
+                     "", "the records of this command are not written"});
             if (changes && !target) {
                 definition.facts.notes.push_back(
-                    {command.origin, Note::Kind::difference, "",
+                    {command.origin, doubts_all(), "",
                      "not applied: the command names no cluster of the file"});
                 command.words.emplace_back(1, unknown_script_text);
             }
@@ -171,7 +172,7 @@ private:
         return changes_any;
     } catch (cli::UserError const& error) {
         definition.facts.notes.push_back({{error.file},
-                                          Note::Kind::difference,
+                                          doubts_all(),
                                           service.key,
                                           "its commands are not applied: " + error.message});
         return true;
@@ -184,7 +185,7 @@ private:
             definition.registry_port = {*port, service.origin};
         else
             definition.facts.notes.push_back(
-                {service.origin, Note::Kind::difference, service.key,
+                {service.origin, impacts::address, service.key,
                  port ? "not served: a cluster has only one registry"
                       : "not served: the registry's port is not published"});
     }
@@ -202,7 +203,7 @@ private:
             found != project_.differences.end())
             facts.notes.insert(facts.notes.end(), found->second.begin(), found->second.end());
         for (std::string const& name : project_.unset_variables.at(service.key))
-            facts.notes.push_back({service.origin, Note::Kind::difference, name,
+            facts.notes.push_back({service.origin, impacts::as_deployed, name,
                                    "not set, so it is empty; pass it with --var"});
     }
 
@@ -218,7 +219,10 @@ private:
             failure != project_.failures.end())
             return read.difference(service,
                                    fmt::format("not read, because of {}: {}", failure->second.file,
-                                               failure->second.message));
+                                               failure->second.message),
+                                   is_member || contains_one_of(service["image"].text, {"kafka"})
+                                       ? doubts_all()
+                                       : harmless("it has none of Kafka's tools"));
         bool const has_changes = read_scripts(service, cluster, definition);
         if (is_member || has_changes)
             add_differences(service, definition.facts);
@@ -235,7 +239,8 @@ private:
         else if (!is_registry_service(service) &&
                  std::ranges::count(addressed_clusters(text, service), cluster) != 0)
             read.difference(service.origin, service.key,
-                            "cut off from the brokers; --containers connects other services");
+                            "cut off from the brokers; --containers connects other services",
+                            impacts::address);
     }
 
     void read_redpanda_servers(YamlNode const& services, ClusterDefinition& definition) const
@@ -248,7 +253,9 @@ private:
             read.difference(service.origin, service.key,
                             server ? "a Kafka broker with plaintext listeners replaces Redpanda, "
                                      "whose other settings and HTTP APIs are not served"
-                                   : "its rpk commands are not run");
+                                   : "its rpk commands are not run",
+                            server ? doubts_faults()
+                                   : doubts_all("create the topics in the tests"));
             if (!server)
                 continue;
             definition.facts.nodes.push_back(server->node);

@@ -155,14 +155,16 @@ public:
                 listener.ports.push_back(*ports_.insert(*ports_.rbegin() + 1).first);
                 listener.advertised_ports.push_back(listener.ports.back());
                 ledger_.difference(origin_, name,
-                                   "the brokers without a definition get the next higher ports");
+                                   "the brokers without a definition get the next higher ports",
+                                   impacts::address);
             }
         for (auto& [name, listener] : served_)
             if (listener.advertised_ports == listener.ports)
                 listener.advertised_ports.clear();
         if (served_.empty())
             ledger_.difference(origin_, "",
-                               "no listener can be served, so the brokers get the ports of --port");
+                               "no listener can be served, so the brokers get the ports of --port",
+                               impacts::address);
         return served_;
     }
 
@@ -215,12 +217,13 @@ private:
         }
         if (listeners.size() > 1)
             ledger_.difference(origin_, name,
-                               "all brokers advertise the first one's name, with a port for each");
+                               "all brokers advertise the first one's name, with a port for each",
+                               impacts::address);
     }
 
     bool omit(std::string const& name, std::string const& reason)
     {
-        ledger_.difference(origin_, name, reason);
+        ledger_.difference(origin_, name, reason, impacts::address);
         return true;
     }
 
@@ -245,7 +248,8 @@ private:
                 spec.host = one.advertised.host;
             else if (!one.advertised.host.empty())
                 ledger_.difference(origin_, name,
-                                   "advertised as localhost; --advertise HOST changes that");
+                                   "advertised as localhost; --advertise HOST changes that",
+                                   impacts::address);
         }
         ports_ = std::move(ports);
         served_[name] = std::move(spec);

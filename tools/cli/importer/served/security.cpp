@@ -61,15 +61,16 @@ public:
         if (!settings_.get(authorizer_key).empty())
             read_authorizer();
         if (!settings_.get("delegation.token.secret.key").empty())
-            report("delegation.token.secret.key", "delegation tokens are not served");
+            report("delegation.token.secret.key", "delegation tokens are not served",
+                   impacts::stricter_login);
         accept_settings_without_effect(listeners);
         return std::move(result_);
     }
 
 private:
-    void report(std::string const& subject, std::string const& reason)
+    void report(std::string const& subject, std::string const& reason, Impact impact)
     {
-        ledger_.difference(broker_.origin, printable_key(subject), reason);
+        ledger_.difference(broker_.origin, printable_key(subject), reason, impact);
     }
 
     void report_unless(std::string const& listener, std::string const& key,
@@ -77,7 +78,8 @@ private:
     {
         std::string const value = settings_.effective(listener, key);
         if (!value.empty() && (default_suffix.empty() || !value.ends_with(default_suffix)))
-            report(key, "not served, so logins and principals follow Kafka's defaults");
+            report(key, "not served, so logins and principals follow Kafka's defaults",
+                   doubts_all());
     }
 
     // Reading a setting keeps it out of the report of unused ones. These concern the brokers as
@@ -128,7 +130,8 @@ private:
         }
         std::optional<std::string> const file = settings_.file(path);
         if (!file) {
-            report(path, "the file was not found, so its users cannot log in");
+            report(path, "the file was not found, so its users cannot log in",
+                   impacts::stricter_login);
             return {};
         }
         std::vector<JaasModule> modules = parse_jaas(load_input(*file).text);
@@ -150,7 +153,8 @@ private:
             if (contains_one_of(one.name, {".ScramLogin", ".OAuthBearerLogin", ".Krb5Login"}))
                 continue;
             if (!one.name.ends_with(".PlainLoginModule"))
-                report(listener, "PlainLoginModule is served in place of this listener's module");
+                report(listener, "PlainLoginModule is served in place of this listener's module",
+                       doubts_all());
             for (auto const& [option, password] : one.options)
                 if (option.starts_with("user_") && option != "user_" && !password.empty())
                     users.emplace(option.substr(5), password);
@@ -166,7 +170,7 @@ private:
         Element users = Element::object("users");
         for (std::string const& name : split_at_any(enabled.empty() ? "GSSAPI" : enabled, ", ")) {
             if (std::ranges::count(kafka::sasl_mechanism_names, name) == 0) {
-                report(name, "this SASL mechanism is not served");
+                report(name, "this SASL mechanism is not served", doubts_all());
             } else if (std::ranges::count(mechanisms, name) == 0) {
                 mechanisms.push_back(name);
                 report_unless(listener, kafka::lower(name) + ".sasl.server.callback.handler.class");
@@ -176,7 +180,8 @@ private:
             for (auto const& [name, password] : plain_users(listener))
                 users.add(Element::object(name, {hashed_password(password)}));
             if (users.children.empty())
-                report(listener, "no PLAIN user was found; add each with --user NAME:PASSWORD");
+                report(listener, "no PLAIN user was found; add each with --user NAME:PASSWORD",
+                       impacts::stricter_login);
         }
         Element sasl = Element::object("sasl", {Element::texts("mechanisms", mechanisms)});
         sasl.add_unless_empty(std::move(users));
@@ -197,7 +202,8 @@ private:
             if (ms.empty())
                 ms = settings_.effective(listener, key);
             if (first.value_or(ms) != ms)
-                report(key, "all mechanisms of a listener get the value of its first one");
+                report(key, "all mechanisms of a listener get the value of its first one",
+                       doubts_all());
             first = first.value_or(ms);
         }
         return first.value_or("");
@@ -241,11 +247,13 @@ private:
         if (!store.bytes.empty())
             paths.clear();
         else if (paths.empty())
-            return report(kind + ".location", std::string{"not set, so "} + consequence);
+            return report(kind + ".location", std::string{"not set, so "} + consequence,
+                          doubts_all());
         for (std::string const& path : paths) {
             std::optional<std::string> const file = settings_.file(path);
             if (!file)
-                return report(path, std::string{"the file was not found, so "} + consequence);
+                return report(path, std::string{"the file was not found, so "} + consequence,
+                              doubts_all());
             store.name = *file;
             store.bytes += cli::read_file(*file);
         }
@@ -263,7 +271,8 @@ private:
         if (std::string const versions = setting("ssl.enabled.protocols");
             !versions.empty() && (versions.find("TLSv1.2") == std::string::npos ||
                                   versions.find("TLSv1.3") == std::string::npos))
-            report("ssl.enabled.protocols", "not served, so TLS 1.2 and 1.3 are accepted");
+            report("ssl.enabled.protocols", "not served, so TLS 1.2 and 1.3 are accepted",
+                   doubts_all());
         std::string client_auth = kafka::lower(setting("ssl.client.auth"));
         if (protocol == kafka::SecurityProtocol::sasl_ssl)  // KIP-684
             client_auth = kafka::lower(settings_.own(listener, "ssl.client.auth"));
@@ -288,7 +297,8 @@ private:
     {
         std::string const name = settings_.get(authorizer_key);
         if (!name.ends_with(".StandardAuthorizer") && !name.ends_with("AclAuthorizer"))
-            report(authorizer_key, "Kafka's StandardAuthorizer is served in place of this class");
+            report(authorizer_key, "Kafka's StandardAuthorizer is served in place of this class",
+                   doubts_all());
         result_.section.add(Element::array("acls"));
         std::vector<std::string> users;
         for (std::string const& user : split_at_any(settings_.get("super.users"), ";"))
@@ -343,7 +353,8 @@ ServedSecurity served_security(std::vector<BrokerSource> const& brokers,
                 SecurityImport(brokers[i], unreported).read(listeners, scripts)) !=
             security_without_stores(first))
             ledger.difference(brokers[i].origin, "security settings",
-                              "they differ between brokers, and all get those of the first one");
+                              "they differ between brokers, and all get those of the first one",
+                              doubts_all());
     return first;
 }
 

@@ -101,6 +101,14 @@ public:
         scenario.add_unless_empty(listener_workloads(listeners, security));
         scenario.add_unless_empty(registry_service());
         scenario.add_unless_empty(std::move(security.section));
+        Words unused = unused_input(brokers, ledger_, unserved);
+        Words unserved_security;
+        for (auto const& [reason, occurrences] : unserved.differences())
+            for (auto const& [subject, impact] : occurrences) {
+                ledger_.difference(subject.first, subject.second, reason, impact);
+                unserved_security.push_back(subject.second);
+            }
+        scenario.add_unless_empty(doubts_section(ledger_));
         ServedImport result{.scenario = render_document(scenario),
                             .differences = {},
                             .key_stores = security.key_stores,
@@ -111,12 +119,8 @@ public:
                                 },
                             .name = definition_.name,
                             .first_port = static_cast<std::uint16_t>(first_port)};
-        result.unused = unused_input(brokers, ledger_, unserved);
-        for (auto const& [reason, subjects] : unserved.differences())
-            for (auto const& [origin, subject] : subjects) {
-                ledger_.difference(origin, subject, reason);
-                result.unserved_security.push_back(subject);
-            }
+        result.unused = std::move(unused);
+        result.unserved_security = std::move(unserved_security);
         result.differences = difference_messages(ledger_);
         if (options_.serves_containers)
             result.compose_override = compose_override(definition_.members, internal_);
@@ -132,7 +136,8 @@ private:
             if (fails)
                 ledger_.difference(
                     topic.origin, printable_key(topic.name),
-                    "not created: the command asks for more replicas than there are brokers");
+                    "not created: the command asks for more replicas than there are brokers",
+                    impacts::as_deployed);
             return fails;
         });
         ClusterOptions options;
@@ -145,7 +150,8 @@ private:
             ledger_.difference(brokers.front().origin, "",
                                fmt::format("the Kafka version is not certain, so {} is assumed "
                                            "unless --set /run/kafka=VERSION is given",
-                                           to_string(plan.target.kafka)));
+                                           to_string(plan.target.kafka)),
+                               impacts::recent_version);
         std::erase_if(plan.topics, [&](PlannedTopic const& topic) {
             return std::ranges::count(facts_.topics, topic.name, &TopicFacts::name) == 0;
         });
@@ -165,14 +171,16 @@ private:
             if (unknown.occurs_in(text) || contains_one_of(text, {"--delete-config"})) {
                 unserved.difference(
                     command.origin, "SCRAM users",
-                    "not applied: the command removes a user, or has an unknown value");
+                    "not applied: the command removes a user, or has an unknown value",
+                    doubts_all());
                 continue;
             }
             scripts += text + "\n";
             if (command.is_conditional && contains_one_of(text, {"=["}))
                 ledger_.difference(
                     command.origin, "SCRAM users",
-                    "a script's conditions are not evaluated, so each of its users is created");
+                    "a script's conditions are not evaluated, so each of its users is created",
+                    doubts_all());
         }
         return scripts;
     }
@@ -184,12 +192,14 @@ private:
             if (auto const acls = acls_of_command(command); !acls)
                 unserved.difference(
                     command.origin, "kafka-acls",
-                    "not applied: it is not an unconditional --add with known values");
+                    "not applied: it is not an unconditional --add with known values",
+                    doubts_all());
             else if (list != security.children.end())
                 list->children.insert(list->children.end(), acls->begin(), acls->end());
             else if (!acls->empty())
                 ledger_.difference(command.origin, "kafka-acls",
-                                   "it fails in Kafka too, because the brokers have no authorizer");
+                                   "it fails in Kafka too, because the brokers have no authorizer",
+                                   impacts::as_deployed);
     }
 
     Element registry_service() const
@@ -248,7 +258,8 @@ private:
     void replace_zookeeper(ClusterOptions& options)
     {
         ledger_.difference(facts_.nodes.front().origin, authorizer_key,
-                           "ACLs are served only with KRaft, so a controller replaces ZooKeeper");
+                           "ACLs are served only with KRaft, so a controller replaces ZooKeeper",
+                           harmless("both modes enforce the same ACLs"));
         for (NodeFacts& node : facts_.nodes) {
             std::erase_if(node.settings,
                           [](Setting const& one) { return one.key.starts_with("zookeeper."); });

@@ -12,7 +12,7 @@ namespace odradek::importer {
 static bool is_ignored_input(Ledger const& ledger, Origin const& origin, std::string const& subject)
 {
     auto const found = ledger.entries().find({origin, subject});
-    return found != ledger.entries().end() && found->second.status == Note::Kind::ignored;
+    return found != ledger.entries().end() && has_kind(found->second.status, Note::Kind::ignored);
 }
 
 // Kafka ignores such a setting. It is common, because an image turns each underscore into a dot.
@@ -49,7 +49,7 @@ Words unused_input(std::vector<BrokerSource> const& brokers, Ledger const& ledge
                 names.insert(input_key(setting) + " (names no listener)");
             else if (security.starts(setting.key))
                 unserved.difference(setting.origin, input_key(setting),
-                                    "this security setting is not served");
+                                    "this security setting is not served", doubts_all());
             else
                 names.insert(input_key(setting));
         }

@@ -65,7 +65,7 @@ void read_replica_size(std::string_view object, std::string_view broker, RecordC
     if (!partition || !bytes)
         refuse_damaged_output(context.origin, "a replica of kafka-log-dirs has no name or size");
     if (future.occurs_in(object))
-        return context.note(Note::Kind::difference,
+        return context.note(harmless("the replica keeps its records during the move"),
                             "a move between log directories is in progress, but the scenario "
                             "starts without its copy");
     context.facts.replica_sizes.push_back(
@@ -90,7 +90,8 @@ void read_log_directories(Captures const& fields, RecordContext& context)
         else if (!(*found)[3].empty())
             read_replica_size((*found)[3], broker, context);
         else
-            context.note(Note::Kind::difference, "an offline log directory starts online");
+            context.note(doubts_faults("repair the disk, and import it again"),
+                         "an offline log directory starts online");
     for (auto const& [id, paths] : directories) {
         context.add_broker(id);
         Setting setting =

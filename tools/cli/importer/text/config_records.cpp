@@ -158,7 +158,9 @@ void read_config_entry(Captures const& fields, RecordContext& context)
         begin_entity_of_command(context);
     Setting entry = context.setting(fields[1], fields[2]);
     if (fields[3] == "true") {
-        context.note(affects_scenario(entry.key) ? Note::Kind::difference : Note::Kind::ignored,
+        context.note(affects_scenario(entry.key)
+                         ? Note::Status{doubts_all("import the file that sets it")}
+                         : Note::Kind::ignored,
                      "Kafka hides this value as sensitive", printable_key(entry.key));
         return;
     }
@@ -170,7 +172,7 @@ void read_config_entry(Captures const& fields, RecordContext& context)
     if (added)
         return;
     if (!synonyms.empty() && synonyms.front().source == "DYNAMIC_BROKER" && entry.value != "null") {
-        context.note(Note::Kind::difference,
+        context.note(doubts_all(),
                      "inherited from an override on an unnamed broker, which only kafka-configs "
                      "--entity-type brokers can supply",
                      printable_key(entry.key));
@@ -196,7 +198,7 @@ void read_quota_record(Captures const& fields, RecordContext& context)
     QuotaFacts quota{context.origin};
     for (std::string_view rest = fields[1]; auto const found = entity.consume(rest);) {
         if ((*found)[1] == "ip" || (*found)[0].ends_with("''")) {
-            context.note(Note::Kind::difference,
+            context.note(impacts::quota,
                          "quotas of IP addresses and empty names are not simulated");
             return;
         }

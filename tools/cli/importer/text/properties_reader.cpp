@@ -90,8 +90,9 @@ bool skip_template_setting(Setting const& setting, ReadOptions const& options, F
     if (is_ensemble)
         facts.zookeeper_counts.push_back(
             {3, setting.origin, Precedence::assumed, "zookeeper.connect is a variable"});
-    facts.notes.push_back({setting.origin, Note::Kind::difference, setting.key,
-                           "its value is unknown; " + unresolved_remedy(value)});
+    facts.notes.push_back({setting.origin,
+                           is_ensemble ? doubts_faults() : harmless("an ID only names a server"),
+                           setting.key, "its value is unknown; " + unresolved_remedy(value)});
     return true;
 }
 
@@ -151,7 +152,7 @@ void read_zoo_cfg(Settings settings, ReadOptions const& options, Facts& facts)
                                 facts))
                 facts.zookeeper_settings.push_back(std::move(setting));
         } else if (setting.value.find(":observer") != std::string::npos) {
-            facts.notes.push_back({setting.origin, Note::Kind::difference, setting.key,
+            facts.notes.push_back({setting.origin, impacts::observer, setting.key,
                                    "ZooKeeper observers are not simulated"});
         } else {
             voters.insert(setting.key);
@@ -191,7 +192,8 @@ void split_spring_documents(PropertiesText const& input, Settings const& setting
 std::ptrdiff_t drop_stray_lines(Settings& settings, Facts& facts)
 {
     auto const is_stray = [](Setting const& setting) { return setting.key == hidden_key; };
-    Note::Kind kind = Note::Kind::difference;  // One warning for each file.
+    // One warning for each file.
+    Note::Status kind = harmless("Kafka takes such a line for an unknown key");
     for (Setting const& setting : settings)
         if (is_stray(setting))
             facts.notes.push_back({setting.origin, std::exchange(kind, Note::Kind::ignored), "",

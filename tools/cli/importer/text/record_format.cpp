@@ -9,7 +9,7 @@
 
 namespace odradek::importer {
 
-void RecordContext::note(Note::Kind kind, std::string_view reason, std::string_view subject) const
+void RecordContext::note(Note::Status kind, std::string_view reason, std::string_view subject) const
 {
     facts.notes.push_back({origin, kind, std::string{subject}, std::string{reason}});
 }

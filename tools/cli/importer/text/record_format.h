@@ -41,7 +41,7 @@ struct RecordContext {
     std::map<std::vector<std::string>, TableLayout> layouts{};  // Compiled once for all groups.
     std::map<std::string, std::int32_t> consumed_partitions{};  // The highest count by topic.
 
-    void note(Note::Kind kind, std::string_view reason, std::string_view subject = {}) const;
+    void note(Note::Status kind, std::string_view reason, std::string_view subject = {}) const;
     [[nodiscard]] Setting setting(std::string_view key, std::string_view value,
                                   Precedence precedence = Precedence::observed) const;
     // The value of an option in `command`, or an empty text. `name` is a pattern.

@@ -119,7 +119,7 @@ void read_group_protocol(TableCells const& row, RecordContext const& context)
             "partition.assignment.strategy",
             fmt::format("org.apache.kafka.clients.consumer.{}Assignor", classes.at(assignor))));
     } else if (!assignor.empty()) {
-        context.note(Note::Kind::difference, "the group's assignor is not simulated",
+        context.note(impacts::assignor, "the group's assignor is not simulated",
                      "ASSIGNMENT-STRATEGY");
     }
 }
@@ -153,8 +153,8 @@ GroupFacts& group_of_row(TableCells const& row, RecordContext& context)
         context.note(Note::Kind::ignored, "a simulation starts with empty topics",
                      groups.back().is_share ? "START-OFFSET" : "CURRENT-OFFSET");
     if (!row["GROUP-INSTANCE-ID"].empty())
-        context.note(Note::Kind::difference, "static members become dynamic members",
-                     "GROUP-INSTANCE-ID");
+        context.note(doubts_faults("import the consumers' settings"),
+                     "static members become dynamic members", "GROUP-INSTANCE-ID");
     return groups.back();
 }
 

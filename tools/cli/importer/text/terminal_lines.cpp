@@ -27,8 +27,8 @@ SkippedLineKind const* find_skipped_kind(std::string_view line)
     static std::vector<SkippedLineKind> const kinds{
         {Pattern(R"(Error[:\s]|Exception in|\[\d{4}-[^\]]*\] (?:ERROR|FATAL))"
                  R"(|(?:java|org|kafka)\.[\w.]+(?:Exception|Error)(?::| $))"),
-         Kind::difference, "a command failed, so its output may be incomplete"},
-        {Pattern(R"( [\[(<]?(?:\.\.\.|…|--More--|snip>))"), Kind::difference,
+         doubts_all("repeat the command"), "a command failed, so its output may be incomplete"},
+        {Pattern(R"( [\[(<]?(?:\.\.\.|…|--More--|snip>))"), doubts_all("import the whole output"),
          "a part of the output was omitted"},
         {Pattern(R"(\[?\d{4}-\d\d-\d\d[\sT]\d\d:|(?:\[[^\]]+\] )?(?:WARN(?:ING)?|INFO|DEBUG)[:\s])"
                  R"(|Warning:|SLF4J|log4j:|OpenJDK\s|Picked up\s|Default(?:ed|ing) container)"
@@ -42,7 +42,7 @@ SkippedLineKind const* find_skipped_kind(std::string_view line)
         {Pattern(R"(Current ACLs for| \(principal=)"
                  R"(|(?:Current|Proposed) partition (?:replica|reassignment conf))"
                  R"(|\{"version":1,"partitions)"),
-         Kind::difference,
+         harmless("an ACL changes no accepted record, and a plan is not the state of the cluster"),
          "ACLs and reassignment plans are not imported; add them to the scenario's "
          R"("security" section, or as a "reassign" step)"},
         {Pattern(R"( (?:\w+\(\d+\): (?:\d|UNSUPPORTED)|\) $))"), Kind::ignored,

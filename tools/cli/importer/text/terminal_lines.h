@@ -11,7 +11,7 @@ namespace odradek::importer {
 
 struct SkippedLineKind {
     Pattern start;
-    Note::Kind kind;
+    Note::Status kind;
     std::string_view reason;
 };
 

@@ -25,7 +25,8 @@ void read_topic_summary(Captures const& fields, RecordContext& context)
          .replication_factor = count(fields[3], "ReplicationFactor"),
          .settings = parse_config_list(fields[4], Precedence::observed, context)});
     if (!fields[7].empty())
-        context.note(Note::Kind::difference, "the topic is marked for deletion, but is imported");
+        context.note(harmless("a further topic can only add failures"),
+                     "the topic is marked for deletion, but is imported");
 }
 
 void read_partition_state(Captures const& fields, RecordContext& context)
@@ -47,7 +48,7 @@ void read_partition_state(Captures const& fields, RecordContext& context)
         else if (label == "Removing")
             partition.removing = context.node_ids(value);
         else if (!value.empty())
-            context.note(Note::Kind::difference, "Confluent's observers become ordinary replicas");
+            context.note(doubts_faults(), "Confluent's observers become ordinary replicas");
     }
     context.select_topic(fields[1]);
     TopicFacts& topic = context.facts.topics.back();
@@ -57,7 +58,7 @@ void read_partition_state(Captures const& fields, RecordContext& context)
         if (!topic.replication_factor ||
             topic.replication_factor->value != std::ssize(partition.replicas))
             refuse_damaged_output(context.origin, problem);
-        context.note(Note::Kind::difference, problem);
+        context.note(doubts_faults("import the whole line"), problem);
     }
     topic.partitions.push_back(std::move(partition));
 }

@@ -115,7 +115,7 @@ private:
                 {3, context_.origin, Precedence::assumed, "the command uses --zookeeper"});
         static Pattern const open_value(R"((?:=[^\s}]*|Factor: \d+|Configs: |\d\.)$)");
         if (record_end_ == lines_.size() && open_value.occurs_in(record->text))
-            context_.note(Note::Kind::difference,
+            context_.note(doubts_all("check it, and add the line end"),
                           "the last line has no line end, so it may be truncated");
     }
 
@@ -165,10 +165,11 @@ private:
         }
         next_ = command.end;
         if (record_end_ > 0 && changes.occurs_in(command.text))
-            context_.note(Note::Kind::difference,
+            context_.note(doubts_all("import only later output"),
                           "this command changes the cluster, so earlier output may be outdated");
         else if (cuts.occurs_in(command.text))
-            context_.note(Note::Kind::difference, "this command prints only a part of its output");
+            context_.note(doubts_all("import the whole output"),
+                          "this command prints only a part of its output");
         else
             context_.note(Note::Kind::ignored, "command line");
         expected_ = prints.occurs_in(command.text) ? Output::file : Output::records;
@@ -272,9 +273,10 @@ private:
     RecordContext context_;
     Output expected_;
     std::size_t next_{0};
-    std::size_t record_end_{0};                        // The index after the last record, or 0.
-    bool is_wrapped_{false};                           // Some line was rejoined.
-    Note::Kind unknown_kind_{Note::Kind::difference};  // One warning for each file.
+    std::size_t record_end_{0};  // The index after the last record, or 0.
+    bool is_wrapped_{false};     // Some line was rejoined.
+    Note::Status unknown_kind_{
+        doubts_all("remove it, or pass it as a file of its own")};  // One warning for each file.
 
     std::vector<PropertiesText> properties_;
     bool in_properties_{false};

@@ -91,8 +91,8 @@ void add_supervisor(SupervisorFacts const& supervisor, Facts& facts)
     SupervisorFacts const& first = facts.supervisors.front();
     if (first.restarts != supervisor.restarts ||
         first.termination_grace_period.value != supervisor.termination_grace_period.value)
-        facts.notes.push_back({supervisor.termination_grace_period.origin, Note::Kind::difference,
-                               "",
+        facts.notes.push_back({supervisor.termination_grace_period.origin,
+                               doubts_rolling_restart("give all servers the same ones"), "",
                                "all simulated servers get the restart policy and grace period of " +
                                    place_of(first.termination_grace_period.origin)});
 }
@@ -141,8 +141,7 @@ Settings read_compose_hardware(YamlNode const& service, FieldReader const& read)
 
 void report_ephemeral_storage(Origin const& origin, Facts& facts)
 {
-    facts.blindspots.push_back({Blindspot::Kind::pod_storage, origin});
-    facts.notes.push_back({origin, Note::Kind::difference, "",
+    facts.notes.push_back({origin, doubts_rolling_restart("use persistent storage"), "",
                            "a pod loses ephemeral storage when it is replaced, as in a rolling "
                            "restart; restarts in the timeline keep the data"});
 }

@@ -11,7 +11,7 @@
 namespace odradek::importer {
 namespace {
 
-void report_yaml_node(YamlNode const& node, Note::Kind kind, std::string reason, Facts& facts)
+void report_yaml_node(YamlNode const& node, Note::Status kind, std::string reason, Facts& facts)
 {
     if (node.reported)
         return;
@@ -34,8 +34,11 @@ std::string FieldReader::text(YamlNode const& node) const
     if (!expansion.unresolved.empty())
         refuse_unresolved(node.origin, node.path, expansion);
     if (!expansion.defaulted.empty())
-        difference(node, "the default of the variable " + expansion.defaulted.front() +
-                             " is assumed; set it with --var");
+        difference(
+            node,
+            "the default of the variable " + expansion.defaulted.front() +
+                " is assumed; set it with --var",
+            harmless("the real tool takes the same default unless its caller sets the variable"));
     use(node);
     return std::string{trim(expansion.text)};
 }
@@ -107,15 +110,16 @@ void FieldReader::ignore(YamlNode const& node, std::string reason) const
     report_yaml_node(node, Note::Kind::ignored, std::move(reason), facts);
 }
 
-void FieldReader::difference(YamlNode const& node, std::string reason) const
+void FieldReader::difference(YamlNode const& node, std::string reason, Impact impact) const
 {
     if (node)
-        report_yaml_node(node, Note::Kind::difference, std::move(reason), facts);
+        report_yaml_node(node, impact, std::move(reason), facts);
 }
 
-void FieldReader::difference(Origin const& origin, std::string subject, std::string reason) const
+void FieldReader::difference(Origin const& origin, std::string subject, std::string reason,
+                             Impact impact) const
 {
-    facts.notes.push_back({origin, Note::Kind::difference, std::move(subject), std::move(reason)});
+    facts.notes.push_back({origin, impact, std::move(subject), std::move(reason)});
 }
 
 void FieldReader::ignore_rest(YamlNode const& node) const

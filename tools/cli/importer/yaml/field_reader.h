@@ -39,9 +39,11 @@ struct FieldReader {
     // These report a node with one of the three statuses, unless it is absent or already reported.
     void use(YamlNode const& node) const;
     void ignore(YamlNode const& node, std::string reason) const;
-    void difference(YamlNode const& node, std::string reason) const;  // Skips an empty node too.
+    // It skips an empty node too.
+    void difference(YamlNode const& node, std::string reason, Impact impact) const;
     // Reports a difference without marking a node as reported.
-    void difference(Origin const& origin, std::string subject, std::string reason) const;
+    void difference(Origin const& origin, std::string subject, std::string reason,
+                    Impact impact) const;
     // Marks every leaf that has not been reported yet as ignored.
     void ignore_rest(YamlNode const& node) const;
 };

@@ -138,7 +138,11 @@ Settings image_settings(ImageFamily family, YamlNode const& environment, FieldRe
         std::string_view const name = variable.key;
         if (contains_one_of(
                 name, {"_ID_COMMAND", "RACK_COMMAND", "VOTERS_COMMAND", "CUSTOM_INIT_SCRIPT"})) {
-            read.difference(variable, "the command is not run, so its result is not imported");
+            read.difference(
+                variable, "the command is not run, so its result is not imported",
+                contains_one_of(name, {"_ID_COMMAND"})    ? harmless("an ID only names a server")
+                : contains_one_of(name, {"RACK_COMMAND"}) ? doubts_zones("state the rack")
+                                                          : doubts_all("state its result"));
             continue;
         }
         if (!name.starts_with("KAFKA_") || configures_launcher(name))

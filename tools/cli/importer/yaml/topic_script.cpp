@@ -135,7 +135,8 @@ bool read_topic_script(YamlNode const& command, FieldReader const& read)
         read.difference(command,
                         "it changes topics or settings, but only literal `kafka-topics --create` "
                         "commands are imported; add the output of `kafka-topics --describe`" +
-                            variables);
+                            variables,
+                        doubts_all());
     read.use(command);
     return true;
 }
@@ -148,24 +149,26 @@ bool read_topic_command(ScriptCommand const& command, Facts& facts)
         (std::ranges::none_of(split_at_any(text, " \t\n"), changes_cluster) &&
          !contains_one_of(text, {"rpk topic create"})))
         return false;
-    auto const report = [&](std::string const& reason) {
-        facts.notes.push_back({command.origin, Note::Kind::difference, "", reason});
+    auto const report = [&](std::string const& reason, Impact impact) {
+        facts.notes.push_back({command.origin, impact, "", reason});
     };
     std::optional<TopicFacts> topic;
     try {
         if (auto const tool = command.find_tool("kafka-topics"); tool != command.words.end())
             topic = topic_of_arguments({tool + 1, command.words.end()}, command.origin, {});
     } catch (cli::UserError const& error) {  // The rest of the script still runs.
-        report("this command is not applied: " + error.message);
+        report("this command is not applied: " + error.message, doubts_all());
         return true;
     }
     if (!topic) {
         report("this command changes topics or settings, but only `kafka-topics --create` with "
-               "known values is applied");
+               "known values is applied",
+               doubts_all());
     } else if (std::ranges::count(facts.topics, topic->name, &TopicFacts::name) == 0) {
         facts.topics.push_back(*topic);
         if (command.is_conditional)
-            report("a script's conditions are not evaluated, so each of its topics is created");
+            report("a script's conditions are not evaluated, so each of its topics is created",
+                   harmless("a further topic can only add failures"));
     }
     return true;
 }

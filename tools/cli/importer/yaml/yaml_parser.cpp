@@ -174,7 +174,9 @@ private:
             YamlNode& earlier = map.node.children[map.positions[node.key]];
             facts_.notes.push_back(
                 {earlier.origin,
-                 earlier.children.empty() ? Note::Kind::ignored : Note::Kind::difference,
+                 earlier.children.empty()
+                     ? Note::Status{Note::Kind::ignored}
+                     : harmless("a tool that accepts a repeated key also takes the last one"),
                  printable_key(node.key), "replaced by the same key at " + place_of(node.origin)});
             earlier = std::move(node);
         }

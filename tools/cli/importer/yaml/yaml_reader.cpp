@@ -168,10 +168,12 @@ struct DeploymentDocuments {
                      (deploys(document) && !(has_kafka && kind == "StatefulSet")))
                 refuse_yaml_format(document);
             else if (kind == "Kustomization")
-                read.difference(
-                    document, "patches are not applied; import the output of `kubectl kustomize`");
+                read.difference(document,
+                                "patches are not applied; import the output of `kubectl kustomize`",
+                                doubts_all());
             else if (kind.starts_with("Kafka"))
-                read.difference(document, unsupported_yaml_format(document) + " is not simulated");
+                read.difference(document, unsupported_yaml_format(document) + " is not simulated",
+                                harmless("it configures a client or tool, and no broker or topic"));
             else
                 read.ignore(document,
                             unsupported_yaml_format(document) + " does not describe the cluster");

@@ -38,8 +38,10 @@ std::vector<std::string> ZonePlacement::required_zones(YamlNode const& pod) cons
     auto const add = [&](std::string const& label, bool is_inclusion, YamlNode const& values) {
         if (wanted.empty() || label != wanted || !is_inclusion) {
             if (label == wanted || label.ends_with("zone"))
-                read_.difference(values, "not imported: racks follow only the required values of "
-                                         "the node label that rack awareness uses");
+                read_.difference(values,
+                                 "not imported: racks follow only the required values of "
+                                 "the node label that rack awareness uses",
+                                 doubts_zones("require the zones, or use --racks"));
         } else if (values.kind == YamlNode::Kind::scalar) {
             zones = {read_.text(values)};
         } else {

@@ -458,12 +458,8 @@ std::vector<FixedNote> fixed_notes(Output const& output)
                                                             : "does not pass yet",
                                      output.file_of(result.fixed)),
                          true});
-    std::set<std::string> doubts;
-    for (Row const& row : result.rows)
-        if (auto const doubt = result.options.doubts.find(row.failure->name);
-            doubt != result.options.doubts.end() && row.skipped.empty() &&
-            doubts.insert(doubt->second).second)
-            notes.push_back({fmt::format("By hand, before it can pass: {}.", doubt->second)});
+    for (std::string const& doubt : result.open_doubts())
+        notes.push_back({fmt::format("By hand, before it can pass: {}.", doubt)});
     auto const& patch = output.patch;
     bool const patch_passes =
         patch && patch->result && patch->result->exit_code() == ExitCode::held;

@@ -1,7 +1,6 @@
 #include "tools/cli/commands/assess/patch/patch.h"
 
 #include <algorithm>
-#include <array>
 #include <cstdlib>
 #include <filesystem>
 #include <set>
@@ -10,8 +9,6 @@
 #include <fmt/ranges.h>
 
 #include "tools/cli/commands/assess/patch/unified_diff.h"
-#include "tools/cli/importer/input/input_error.h"
-#include "tools/cli/importer/merge/addresses.h"
 
 namespace odradek::cli::assess {
 
@@ -112,40 +109,16 @@ Patch make_patch(Assessment const& result, importer::Sources const& sources)
     return patch;
 }
 
-void add_blindspots(AssessOptions& options, importer::Sources const& sources)
+// With only some ephemeral disks, replacing all would make a safe cluster fail.
+bool has_only_ephemeral_brokers(importer::Facts const& facts)
 {
-    importer::Facts const& facts = sources.facts;
-    using Kind = importer::Blindspot::Kind;
-    // With only some ephemeral disks, replacing all would make a safe cluster fail.
     auto const is_controller = [](importer::Setting const& setting) {
         return setting.key == "process.roles" && setting.value == "controller";
     };
-    options.has_ephemeral_brokers =
-        !facts.nodes.empty() && std::ranges::all_of(facts.nodes, [&](auto const& node) {
-            return node.is_ephemeral || std::ranges::any_of(node.settings, is_controller);
-        });
-    options.has_ephemeral_brokers &=
-        std::ranges::any_of(facts.nodes, &importer::NodeFacts::is_ephemeral);
-    constexpr std::array reasons{
-        "a replaced pod loses its data, so safety depends on the time to copy the real data "
-        "again; use persistent storage",
-        "a restart erases the logs on tmpfs, which is not simulated",
-        "a file with settings of the servers is not among the inputs; add it with --from"};
-    std::vector<importer::AddressProblem> const addresses =
-        importer::address_problems(facts, sources.plan);
-    for (Failure const& failure : all_failures()) {
-        std::map<std::string, std::string> places;  // The first place of each reason.
-        for (auto const& [kind, origin] : facts.blindspots)
-            if (kind == Kind::unread_settings || failure.name == "rolling-restart" ||
-                (kind == Kind::memory_storage && failure.severity != Severity::none))
-                places.emplace(reasons.at(static_cast<std::size_t>(kind)), place_of(origin));
-        for (auto const& [origin, text] : addresses)
-            places.emplace(text + "; correct advertised.listeners", place_of(origin));
-        for (auto const& [reason, place] : places) {
-            std::string& doubt = options.doubts[std::string{failure.name}];
-            doubt += fmt::format("{}{} ({})", doubt.empty() ? "" : "; and ", reason, place);
-        }
-    }
+    return std::ranges::any_of(facts.nodes, &importer::NodeFacts::is_ephemeral) &&
+           std::ranges::all_of(facts.nodes, [&](auto const& node) {
+               return node.is_ephemeral || std::ranges::any_of(node.settings, is_controller);
+           });
 }
 
 }  // namespace odradek::cli::assess

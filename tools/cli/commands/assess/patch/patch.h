@@ -29,7 +29,7 @@ importer::Placement place_change(importer::Sources const& sources, SafeSetting c
 
 Patch make_patch(Assessment const& result, importer::Sources const& sources);
 
-// Sets the options that follow from the differences between the real cluster and its scenario.
-void add_blindspots(AssessOptions& options, importer::Sources const& sources);
+// True if no broker of the real cluster keeps its data when its pod is replaced.
+bool has_only_ephemeral_brokers(importer::Facts const& facts);
 
 }  // namespace odradek::cli::assess

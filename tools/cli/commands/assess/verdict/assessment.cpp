@@ -15,12 +15,29 @@ void rank_findings(Assessment& result)
     std::ranges::stable_sort(result.findings, std::mem_fn(&Finding::is_worse_than));
 }
 
+bool is_in_doubt(Row const& row, kafka::Doubt const& doubt)
+{
+    if (!row.skipped.empty())
+        return false;
+    switch (doubt.scope) {
+    case kafka::DoubtScope::all:
+        break;
+    case kafka::DoubtScope::faults:
+        return row.failure->severity != Severity::none;
+    case kafka::DoubtScope::rolling_restart:
+        return row.failure->name == "rolling-restart";
+    case kafka::DoubtScope::zones:
+        return row.failure->name == "zone-loss";
+    }
+    return true;
+}
+
 void add_doubts(Assessment& result)
 {
     for (Row& row : result.rows)
-        if (auto const doubt = result.options.doubts.find(row.failure->name);
-            doubt != result.options.doubts.end() && row.skipped.empty() && row.gap.empty())
-            row.gap = doubt->second;
+        for (kafka::Doubt const& doubt : result.options.doubts)
+            if (row.gap.empty() && is_in_doubt(row, doubt))
+                row.gap = doubt.reason;
 }
 
 void add_headroom(Assessment& result, Workers& workers)
@@ -129,6 +146,16 @@ bool Assessment::lacks_headroom() const
     return std::ranges::count(headroom, HeadroomRow::Result::failed, &HeadroomRow::result) != 0;
 }
 
+std::vector<std::string> Assessment::open_doubts() const
+{
+    std::vector<std::string> reasons;
+    for (kafka::Doubt const& doubt : options.doubts)
+        if (doubt.scope == kafka::DoubtScope::all ||
+            std::ranges::any_of(rows, [&](Row const& row) { return is_in_doubt(row, doubt); }))
+            reasons.push_back(doubt.reason);
+    return reasons;
+}
+
 ExitCode Assessment::exit_code() const
 {
     if (lacks_headroom() ||
@@ -137,6 +164,7 @@ ExitCode Assessment::exit_code() const
     if (internal_error)
         return ExitCode::internal;
     bool const has_doubt =
+        !open_doubts().empty() ||
         std::ranges::count(findings, Status::undecided, &Finding::status) != 0 ||
         std::ranges::any_of(rows, [](Row const& row) { return !row.gap.empty(); }) ||
         (std::ranges::none_of(rows, &Row::runs) &&
@@ -147,6 +175,7 @@ ExitCode Assessment::exit_code() const
 
 Assessment run_assessment(kafka::Scenario file, AssessOptions options, Workers& workers)
 {
+    options.doubts = std::exchange(file.doubts, {});
     Assessment result{std::move(file), std::move(options)};
     try {
         assess_file(result, workers);
@@ -154,6 +183,11 @@ Assessment run_assessment(kafka::Scenario file, AssessOptions options, Workers& 
             verify_remedies(result, workers);
     } catch (Stopped const&) {
         result.is_stopped = true;
+    }
+    if (result.fixed && !result.options.doubts.empty()) {  // Its saved file must not pass either.
+        auto fixed = std::make_shared<kafka::Scenario>(*result.fixed);
+        fixed->doubts = result.options.doubts;
+        result.fixed = std::move(fixed);
     }
     result.internal_error = workers.runner->internal_error();
     if (auto& error = result.internal_error) {

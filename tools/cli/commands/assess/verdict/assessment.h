@@ -76,8 +76,8 @@ struct AssessOptions : PlanOptions {
     bool scales_records{true};
     bool has_placeholder_traffic{false};  // Options alone have generated the scenario.
     std::set<std::string> accepted{};     // NAME or NAME:SUBJECT
-    // The rows that cannot pass, with the difference from the real cluster that is the reason.
-    std::map<std::string, std::string, std::less<>> doubts{};
+    // run_assessment() moves the file's doubts here, so that they decide rows and not single runs.
+    std::vector<kafka::Doubt> doubts{};
 };
 
 struct Assessment {
@@ -100,6 +100,8 @@ struct Assessment {
 
     bool fails(Finding const& finding) const;
     bool lacks_headroom() const;
+    // The reasons of the doubts that concern a row that applies, or the headroom.
+    std::vector<std::string> open_doubts() const;
     ExitCode exit_code() const;
 };
 

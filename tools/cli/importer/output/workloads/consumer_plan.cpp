@@ -125,7 +125,8 @@ void adapt_to_share_group(PlannedConsumer& consumer, Ledger& ledger)
         dropped.insert(consumer.config.extract(problem.key));
     for (auto const& [key, setting] : dropped)
         if (setting.precedence == Precedence::declared)
-            ledger.difference(setting, "not applied, because a share consumer does not support it");
+            ledger.difference(setting, "not applied, because a share consumer does not support it",
+                              doubts_all("remove it"));
     set_if_absent(consumer.fields, "commit", R"("sync")",
                   "the application accepts every record, and commits after each poll");
 }
@@ -172,7 +173,8 @@ void limit_member_count(std::vector<PlannedConsumer>& consumers, Ledger& ledger)
         return;
     ledger.difference({}, "",
                       fmt::format("the groups are scaled down from {} to about {} members", total,
-                                  max_imported_members));
+                                  max_imported_members),
+                      harmless("each group keeps its topics and settings"));
     for (PlannedConsumer& consumer : consumers) {
         std::int64_t const real = consumer.members.value;
         consumer.members = assume(std::max<std::int64_t>(1, real * max_imported_members / total),
@@ -204,17 +206,19 @@ std::vector<PlannedConsumer> plan_consumers(Facts const& facts, ClusterPlan cons
                                     }) > 0;
         if (reads_internal)
             ledger.difference(group.id.origin, subject,
-                              "consuming internal topics is not simulated");
+                              "consuming internal topics is not simulated",
+                              harmless("such a group reads none of the users' records"));
         std::size_t const before = consumers.size();
         if (group.clients.empty() && members && members->value == 0)
             ledger.add({group.id.origin, Note::Kind::ignored, subject, "the group has no members"});
         else if (group.is_share && !plan.share_group_problem.empty())
             ledger.difference(group.id.origin, subject,
-                              "omitted, because " + plan.share_group_problem);
+                              "omitted, because " + plan.share_group_problem, doubts_all());
         else if (group.clients.empty() && ++described > max_described_groups)
             ledger.difference(
                 group.id.origin, subject,
-                fmt::format("only the first {} groups have consumers", max_described_groups));
+                fmt::format("only the first {} groups have consumers", max_described_groups),
+                harmless("these groups have no imported client, so they would repeat the others"));
         else if (!group.clients.empty() || !group.topics.empty() || !reads_internal)
             add_group_consumers(group, members.value_or(Fact<std::int32_t>{}), plan, ledger,
                                 consumers);

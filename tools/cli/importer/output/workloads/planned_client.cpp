@@ -25,9 +25,11 @@ void remove_custom_partitioner(Config& config, kafka::KafkaVersion version, Ledg
     auto const known = kafka::partitioner_class_of(setting.value);
     if (!known || !setting.value.starts_with("org.apache.kafka."))
         ledger.difference(setting,
-                          "a custom partitioner is not simulated; the built-in one is used");
+                          "a custom partitioner is not simulated; the built-in one is used",
+                          impacts::partitioner);
     else if (*known != kafka::PartitionerClass::round_robin && version >= kafka::KafkaVersion{4, 0})
-        ledger.difference(setting, "Kafka 4.0 removed this partitioner; the built-in one is used");
+        ledger.difference(setting, "Kafka 4.0 removed this partitioner; the built-in one is used",
+                          impacts::partitioner);
     else
         return;
     if (known == kafka::PartitionerClass::uniform_sticky)
@@ -47,8 +49,10 @@ void remove_custom_assignors(Config& config, Ledger& ledger)
         if (auto const assignor = kafka::assignor_of_class(trim(name)))
             known.push_back(kafka::class_of(*assignor));
         else if (!name.empty())
-            ledger.difference(setting, "a custom assignor is not simulated; the other assignors, "
-                                       "or the default ones, are used");
+            ledger.difference(setting,
+                              "a custom assignor is not simulated; the other assignors, "
+                              "or the default ones, are used",
+                              impacts::assignor);
     setting.value = fmt::to_string(fmt::join(known, ","));
     if (known.empty() || (client_value(config, "group.protocol") == "consumer" &&
                           setting.precedence != Precedence::declared))
@@ -105,12 +109,14 @@ void use_java_consumer(PlannedClient& client, Ledger& ledger)
 {
     if (client.config.erase(std::string{kafka::client_library_key}) == 0)
         return;
-    ledger.difference(client.origin, "", "simulated with the Java client's rules and defaults");
+    ledger.difference(client.origin, "", "simulated with the Java client's rules and defaults",
+                      doubts_all());
     std::erase_if(client.config, [&](auto const& entry) {
         bool const is_shared = kafka::find_key(entry.first, kafka::Scope::consumer) != nullptr &&
                                entry.second.value != "error";
         if (!is_shared)
-            ledger.difference(entry.second, "not applied: only librdkafka has this setting");
+            ledger.difference(entry.second, "not applied: only librdkafka has this setting",
+                              doubts_all());
         return !is_shared;
     });
 }

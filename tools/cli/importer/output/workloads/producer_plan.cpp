@@ -75,7 +75,8 @@ std::vector<std::string> choose_written_topics(std::vector<PlannedTopic const*> 
         if (is_active && !is_first && written.size() >= max_measured_topics)
             ledger.difference(
                 topic->origin, "topic " + topic->name,
-                fmt::format("only the {} busiest topics have a producer", max_measured_topics));
+                fmt::format("only the {} busiest topics have a producer", max_measured_topics),
+                harmless("each combination of durability settings still has a producer"));
         else if (is_active || ++unmeasured <= max_unmeasured_topics || is_first)
             written.push_back(topic->name);
     }
@@ -241,7 +242,9 @@ bool limit_traffic(std::vector<PlannedProducer>& producers,
                       fmt::format("all rates are divided by {}, so that at most {} records per "
                                   "second are written and read{}",
                                   divisor, max_imported_traffic / one_record_per_second,
-                                  keeps_bytes ? "; the records are as many times larger" : ""));
+                                  keeps_bytes ? "; the records are as many times larger" : ""),
+                      keeps_bytes ? harmless("disks and links still carry the real bytes")
+                                  : doubts_all("put the real rates into the workloads"));
     for (PlannedProducer& producer : producers) {
         Fact<std::int64_t>& rate = producer.records_per_hour;
         rate.reason += (rate.reason.empty() ? "scaled down from " : "; scaled down from ") +

@@ -28,11 +28,11 @@ ProbeFacts probe_facts(YamlNode const& probe, Origin const& origin, ProbeDefault
 std::optional<ProbeFacts> custom_probe(YamlNode const& probe, FieldReader const& read)
 {
     if (!probe["tcpSocket"]) {
-        read.difference(probe, "only probes of a port are simulated");
+        read.difference(probe, "only probes of a port are simulated", doubts_faults());
         return std::nullopt;
     }
     if (!equals_one_of(read.text(probe.at("tcpSocket.port")), {"client", "kafka-client", "9092"})) {
-        read.difference(probe, "only probes of the client port are simulated");
+        read.difference(probe, "only probes of the client port are simulated", doubts_faults());
         return std::nullopt;
     }
     return probe_facts(probe, probe.origin, {"the default of Kubernetes", 0, 3}, read);

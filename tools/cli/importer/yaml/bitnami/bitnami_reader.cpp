@@ -142,12 +142,16 @@ public:
             add_group(values_["broker"], "broker", 0, 100);
             add_group(values_["controller"], dedicated ? "controller" : "broker,controller", 3, 0);
             for (auto const* key : {"replicaCount", "persistence", "terminationGracePeriodSeconds"})
-                read_.difference(values_[key], "not imported: since chart 24, it belongs under "
-                                               "controller or broker");
+                read_.difference(values_[key],
+                                 "not imported: since chart 24, it belongs under "
+                                 "controller or broker",
+                                 mismatch_);
             for (ChartSetting const& row : chart_settings)
-                read_.difference(values_[row.name], "not imported: chart 24 removed this value");
+                read_.difference(values_[row.name], "not imported: chart 24 removed this value",
+                                 mismatch_);
         }
-        read_.difference(values_["interBrokerProtocolVersion"], "it is not simulated");
+        read_.difference(values_["interBrokerProtocolVersion"], "it is not simulated",
+                         doubts_faults());
         if (brokers_ == 0 || (zookeeper_.empty() && controllers_ == 0))
             refuse(values_.origin,
                    "the values deploy no " + std::string{brokers_ ? "KRaft controller" : "broker"},
@@ -155,7 +159,8 @@ public:
         for (char const* path :
              {"kraft.controllerQuorumVoters", "controller.quorumBootstrapServers"})
             read_.difference(values_.at(path),
-                             "the quorum is assumed to consist of this release's controllers");
+                             "the quorum is assumed to consist of this release's controllers",
+                             doubts_faults("import all controllers"));
     }
 
 private:
@@ -166,9 +171,11 @@ private:
         auto const [range, newest] = charts[static_cast<std::size_t>(generation_)];
         std::string const chart = std::string{"Bitnami's Kafka chart "} + range;
         if (is_guessed_)
-            read_.difference(values_.origin, "",
-                             "values do not name their chart; their keys suggest " + chart +
-                                 " (set --chart-version if that is wrong)");
+            read_.difference(
+                values_.origin, "",
+                "values do not name their chart; their keys suggest " + chart +
+                    " (set --chart-version if that is wrong)",
+                harmless("a value that this chart does not read is a difference of its own"));
         if (version_)
             read_.facts.kafka_versions.push_back(
                 {to_string(*version_), values_.at("image.tag").origin});
@@ -183,7 +190,7 @@ private:
         YamlNode const& external = values_.at("externalZookeeper.servers");
         if (generation_ == ChartGeneration::since_32)
             return read_.difference(external.otherwise(zookeeper),
-                                    "not imported: chart 32 removed ZooKeeper");
+                                    "not imported: chart 32 removed ZooKeeper", mismatch_);
         bool const old = generation_ == ChartGeneration::until_23;
         bool const kraft =
             read_.flag(values_.at("kraft.enabled"), !old || version_ == kafka::KafkaVersion{3, 5});
@@ -264,8 +271,8 @@ private:
                 environment.children.back().key = name;
                 item.reported = true;
             } else if (name.starts_with("KAFKA_CFG_")) {
-                read_.difference(item["valueFrom"],
-                                 "the value of this setting is not in the input");
+                read_.difference(item["valueFrom"], "the value of this setting is not in the input",
+                                 doubts_all("write it as a value"));
             }
         }
         std::ranges::move(image_settings(ImageFamily::bitnami, environment, read_),
@@ -273,7 +280,8 @@ private:
         for (YamlNode const& variable : environment.children)
             read_.ignore_rest(variable);
         for (char const* name : {"extraEnvVarsCM", "extraEnvVarsSecret"})
-            read_.difference(values_[name], "its variables are not in the input");
+            read_.difference(values_[name], "its variables are not in the input",
+                             doubts_all("copy them into extraEnvVars"));
     }
 
     void append_configuration(YamlNode const& group, Settings& settings) const
@@ -282,10 +290,9 @@ private:
         YamlNode const& external =
             group["existingConfigmap"].otherwise(values_["existingConfigmap"]);
         read_.difference(external,
-                         "the ConfigMap replaces all settings, but it is not in the input");
-        if (external)
-            read_.facts.blindspots.push_back({Blindspot::Kind::unread_settings, external.origin});
-        else
+                         "the ConfigMap replaces all settings, but it is not in the input",
+                         doubts_all("copy its settings into config"));
+        if (!external)
             append(config, settings);
         if (generation_ == ChartGeneration::until_23 && !external && !config)
             return append_environment(settings);
@@ -294,9 +301,10 @@ private:
             for (YamlNode const* extra : {&values_[name], &group[name]}) {
                 if (generation_ == ChartGeneration::since_32 && name.starts_with("extra"))
                     read_.difference(
-                        *extra, "not imported: chart 32 replaced it with overrideConfiguration");
+                        *extra, "not imported: chart 32 replaced it with overrideConfiguration",
+                        mismatch_);
                 else if (generation_ != ChartGeneration::since_32 && name.starts_with("override"))
-                    read_.difference(*extra, "not imported: it came with chart 32");
+                    read_.difference(*extra, "not imported: it came with chart 32", mismatch_);
                 else if (external || (config && name.starts_with("extra")))
                     read_.ignore(*extra, "config or existingConfigmap replaces it");
                 else
@@ -305,12 +313,14 @@ private:
         }
         for (YamlNode const* scope : {&values_, &group}) {
             append((*scope)["secretConfig"], settings);
-            read_.difference((*scope)["existingSecretConfig"], "its settings are not in the input");
+            read_.difference((*scope)["existingSecretConfig"], "its settings are not in the input",
+                             doubts_all("copy its settings into secretConfig"));
             for (YamlNode const& item : (*scope)["extraEnvVars"].children)
                 if (item["name"].text.starts_with("KAFKA_CFG_"))
                     read_.difference((*scope)["extraEnvVars"],
                                      "not imported: the image ignores KAFKA_CFG_ variables "
-                                     "when the chart mounts server.properties");
+                                     "when the chart mounts server.properties",
+                                     mismatch_);
         }
     }
 
@@ -373,7 +383,8 @@ private:
             read_.difference(origin, "",
                              fmt::format("no replicaCount is given for the {} pods, so the chart's "
                                          "default of {} is assumed",
-                                         roles, size));
+                                         roles, size),
+                             impacts::as_deployed);
         bool const kraft = zookeeper_.empty();
         if (!kraft && roles != "broker" && generation_ != ChartGeneration::until_23)
             refuse(origin, "the values deploy both ZooKeeper and KRaft controllers",
@@ -398,14 +409,14 @@ private:
         for (char const* name : {"command", "args"})
             if (contains_one_of(command_text(group[name], read_),
                                 {"--override", ".properties", "KAFKA_"}))
-                read_.difference(group[name],
-                                 "the settings of this start command are not imported");
+                read_.difference(group[name], "the settings of this start command are not imported",
+                                 doubts_all("move them into the values"));
         add_kubelet(group["terminationGracePeriodSeconds"], origin, read_);
         // The other pods are probed on the controller's port, which opens before log recovery.
         if (roles == "broker" || generation_ == ChartGeneration::until_23)
             read_chart_probes(group, liveness_needs_port_, read_);
         if (YamlNode const& scaling = group.at("autoscaling.hpa.enabled"); scaling.text == "true")
-            read_.difference(scaling, "autoscaling is not simulated");
+            read_.difference(scaling, "autoscaling is not simulated", doubts_faults());
         for (int id = first; id < first + size; ++id) {
             NodeFacts node = model;
             node.settings.push_back(
@@ -424,6 +435,8 @@ private:
     std::optional<kafka::KafkaVersion> version_;
     ChartGeneration generation_;
     bool is_guessed_;
+    // Of a value that the chart does not read.
+    Impact mismatch_{is_guessed_ ? doubts_all("set --chart-version") : impacts::as_deployed};
     bool liveness_needs_port_;  // Since chart 28.2.6, with Kafka 3.7, it looks for the process.
     ZonePlacement zones_;
     Settings zookeeper_;  // Has zookeeper.connect, unless the cluster uses KRaft.
@@ -472,7 +485,8 @@ void read_bitnami_values(std::vector<YamlNode> documents, std::optional<unsigned
     if (overrides)
         overlay_yaml(root, std::move(overrides), OverlayRule::upper_wins, read.facts);
     YamlNode const& values = kafka_chart_values(root);
-    read.difference(values["kafka"], "not imported: the Kafka chart has no such value");
+    read.difference(values["kafka"], "not imported: the Kafka chart has no such value",
+                    impacts::as_deployed);
     if (!read.flag(values["enabled"], true))
         refuse(values["enabled"].origin, "the Kafka chart is disabled",
                "pass the values that enable it");

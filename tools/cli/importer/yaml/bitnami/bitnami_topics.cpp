@@ -8,7 +8,8 @@ void read_chart_provisioning(YamlNode const& provisioning, FieldReader const& re
 {
     if (!read.flag(provisioning["enabled"], false))
         return read.difference(provisioning["topics"],
-                               "not imported: provisioning.enabled is not true");
+                               "not imported: provisioning.enabled is not true",
+                               impacts::as_deployed);
     for (YamlNode const& item : provisioning["topics"].items()) {
         auto const count = [&](char const* topic_key, char const* default_key) {
             YamlNode const& node = item[topic_key].otherwise(provisioning[default_key]);
@@ -23,7 +24,8 @@ void read_chart_provisioning(YamlNode const& provisioning, FieldReader const& re
         topic.containers = {container_in(item)};
         for (YamlNode const& field : item.entries())
             if (field.key != "config")
-                read.difference(field, "not imported: the chart's topics have no such field");
+                read.difference(field, "not imported: the chart's topics have no such field",
+                                impacts::as_deployed);
         read.facts.topics.push_back(std::move(topic));
     }
     for (YamlNode const& command : provisioning["extraProvisioningCommands"].items())

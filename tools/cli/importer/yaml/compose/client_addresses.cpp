@@ -85,8 +85,9 @@ private:
             if (std::string const problem = problem_of(std::string{(*parts)[1]},
                                                        std::string{(*parts)[2]}, has_only_brokers);
                 !problem.empty())
-                return read_.difference(field.origin, field.path,
-                                        problem + "; simulated clients reach every broker");
+                return read_.difference(
+                    field.origin, field.path, problem + "; simulated clients reach every broker",
+                    harmless("that service is not among the simulated clients"));
     }
 
     std::string problem_of(std::string const& host, std::string const& port, bool is_broker) const

@@ -147,7 +147,7 @@ public:
                 return refers_to_input(extends.origin, path, other.origin.file);
             });
             if (found == documents_.end()) {
-                read_.difference(extends, unread_file_message(path));
+                read_.difference(extends, unread_file_message(path), doubts_all());
                 return service;
             }
             source = &*found;
@@ -248,7 +248,7 @@ bool is_inactive_service(YamlNode const& service, ReadOptions const& options,
     std::string const reason = "the service is left out; select its profile with --profile";
     if (contains_one_of(service["image"].text + ":",
                         {"kafka:", "kafka-native", "cp-server:", "zookeeper"}))
-        read.difference(service, reason);
+        read.difference(service, reason, impacts::as_deployed);
     read.ignore(service, reason);
     return true;
 }
@@ -269,7 +269,7 @@ YamlNode load_compose_project(std::vector<YamlNode> documents, ReadOptions const
             if (std::ranges::none_of(documents, [&](auto& other) {
                     return refers_to_input(item.origin, path, other.origin.file);
                 }))
-                read.difference(item, unread_file_message(path));
+                read.difference(item, unread_file_message(path), doubts_all());
             read.use(item);
         }
     }

@@ -37,7 +37,7 @@ std::vector<std::string> ensemble_hosts(YamlNode const& service, FieldReader con
          split_at_any(contains_one_of(text, {":"}) ? text : read.text(list), ",; \n")) {
         entry.erase(0, entry.find('=') + 1);
         if (contains_one_of(entry, {":observer"}))
-            read.difference(list, "ZooKeeper observers are not simulated");
+            read.difference(list, "ZooKeeper observers are not simulated", impacts::observer);
         else if (std::ranges::count(entry, ':') >= 2)
             hosts.push_back(entry.substr(0, entry.find(':')));
     }
@@ -49,16 +49,18 @@ void report_server_mounts(YamlNode const& service, FieldReader const& read)
 {
     auto const* const in_memory = "a restart erases logs on tmpfs; simulated disks keep their data";
     auto const report = [&](YamlNode const& mount, std::string const& targets) {
-        read.difference(mount, in_memory);
-        if (contains_one_of(targets, {"kafka", "kraft", "data", "log"}))
-            read.facts.blindspots.push_back({Blindspot::Kind::memory_storage, mount.origin});
+        read.difference(mount, in_memory,
+                        contains_one_of(targets, {"kafka", "kraft", "data", "log"})
+                            ? doubts_faults("use a volume")
+                            : harmless("the path is not one of the logs"));
     };
     report(service["tmpfs"], command_text(service["tmpfs"], read));
     for (YamlNode const& mount : service["volumes"].children)
         if (mount["type"].text == "tmpfs")
             report(mount, mount["target"].text);
         else if (contains_one_of(mount["target"].otherwise(mount).text, {"initdb.d"}))
-            read.difference(mount, "the initialization scripts are not read");
+            read.difference(mount, "the initialization scripts are not read",
+                            doubts_all("move their settings into the environment"));
 }
 
 // An env file that all services share gives each of them the broker's settings.
@@ -158,7 +160,8 @@ private:
             if (servers_.back().image.family == ImageFamily::wurstmeister)
                 read_topic_variable(environment, read_);
             read_.difference(environment["KAFKA_CREATE_TOPICS"],
-                             "not imported: only wurstmeister's image creates these topics");
+                             "not imported: only wurstmeister's image creates these topics",
+                             impacts::as_deployed);
             report_server_mounts(service, read_);
         } else if (contains_one_of(command_text(service["command"], read_),
                                    {"zookeeper-server-start"}) ||
@@ -168,15 +171,27 @@ private:
             for (char const* field : {"hostname", "container_name"})
                 zookeepers_.emplace(read_.peek(service[field]).text, &service);
         } else if (has_server_environment(service) && !only_shares_env_file) {
-            read_.difference(service, "it has a server's settings, but its image or command "
-                                      "suggests a tool, so it is not imported as a server");
+            read_.difference(service,
+                             "it has a server's settings, but its image or command "
+                             "suggests a tool, so it is not imported as a server",
+                             impacts::weaker);
         } else if (!creates_topics) {
+            bool const is_setup = contains_one_of(service.key, {"kafka", "topic"}) &&
+                                  contains_one_of(service.key, {"init", "setup", "creat"});
+            // The caller reads the scripts of resolved services.
+            bool const has_unread_script =
+                !read_.is_resolved() &&
+                (is_setup || contains_one_of(command_text(service["entrypoint"], read_) +
+                                                 command_text(service["command"], read_),
+                                             {".sh"}));
             if (identify_image(image).family != ImageFamily::unknown ||
-                contains_one_of(image + ":", {"/kafka:"}) ||
-                (contains_one_of(service.key, {"kafka", "topic"}) &&
-                 contains_one_of(service.key, {"init", "setup", "creat"})))
-                read_.difference(service, "it is not recognized as a server, and any topics that "
-                                          "it creates are not imported");
+                contains_one_of(image + ":", {"/kafka:"}) || is_setup)
+                read_.difference(service,
+                                 "it is not recognized as a server, and any topics that "
+                                 "it creates are not imported",
+                                 has_unread_script
+                                     ? doubts_all("add the output of `kafka-topics --describe`")
+                                     : harmless("none of its commands creates a topic"));
             read_.ignore(service, "not a Kafka or ZooKeeper server");
         }
     }
@@ -293,7 +308,8 @@ private:
     {
         YamlNode const& service = *server.service;
         if (YamlNode const& mode = service.at("deploy.mode"); mode.text == "global")
-            read_.difference(mode, "one replica runs on each Swarm node; one node is assumed");
+            read_.difference(mode, "one replica runs on each Swarm node; one node is assumed",
+                             impacts::weaker);
         add_supervisor(read_restart_policy(service, read_), read_.facts);
         for (int left = service_replicas(service, read_); left > 0; --left) {
             NodeFacts node{.origin = service.origin, .settings = server.settings};
@@ -338,7 +354,8 @@ private:
                  "the image's tag is a version of Kafka or Confluent Platform"});
         if (versions.size() > 1)
             read_.difference(versions.rbegin()->second, "image",
-                             "the servers run different versions; the oldest is imported for all");
+                             "the servers run different versions; the oldest is imported for all",
+                             impacts::recent_version);
     }
 
     void read_zookeeper() const
@@ -346,7 +363,8 @@ private:
         if (ensemble_.empty()) {
             for (auto const& [name, service] : zookeepers_)
                 read_.difference(*service,
-                                 "not imported: no broker names this service in zookeeper.connect");
+                                 "not imported: no broker names this service in zookeeper.connect",
+                                 impacts::as_deployed);
             return;
         }
         YamlNode const& first = *ensemble_.begin()->second;
@@ -354,7 +372,8 @@ private:
         if (members == 0 && ensemble_.size() > 1)
             read_.difference(
                 first["image"],
-                "the ZooKeeper services list no peers, but are simulated as one ensemble");
+                "the ZooKeeper services list no peers, but are simulated as one ensemble",
+                doubts_faults("list the peers"));
         read_.use(first["image"]);
         read_.facts.zookeeper_counts.push_back(
             {static_cast<std::int32_t>(members == 0 ? ensemble_.size() : members), first.origin});
@@ -367,14 +386,17 @@ private:
                 read_.setting(zookeeper_variable(*service, variable), key,
                               read_.facts.zookeeper_settings);
             read_.difference(zookeeper_variable(*service, "CFG_EXTRA"),
-                             "these settings are not imported");
+                             "these settings are not imported",
+                             doubts_faults("use the variable of each setting"));
             for (YamlNode const& file : (*service)["env_file"].children)
-                read_.difference(file, unread_file_message(file["path"].otherwise(file).text));
+                read_.difference(file, unread_file_message(file["path"].otherwise(file).text),
+                                 doubts_faults());
             for (YamlNode const& mount : (*service)["volumes"].children)
                 if (contains_one_of(mount["target"].otherwise(mount).text, {"zoo.cfg"}))
-                    read_.difference(mount, read_.is_resolved()
-                                                ? "ZooKeeper's own settings are not read"
-                                                : unread_file_message("zoo.cfg"));
+                    read_.difference(mount,
+                                     read_.is_resolved() ? "ZooKeeper's own settings are not read"
+                                                         : unread_file_message("zoo.cfg"),
+                                     doubts_faults());
         }
     }
 

@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "model/scenario/units.h"
+#include "tools/cli/importer/application/container_files.h"
 #include "tools/cli/importer/input/input_error.h"
+#include "tools/cli/importer/input/pattern.h"
 #include "tools/cli/importer/yaml/compose/compose_project.h"
 #include "tools/cli/importer/yaml/compose/properties_source.h"
 #include "tools/cli/importer/yaml/deployment.h"
@@ -26,12 +28,14 @@ KafkaImage service_image(YamlNode const& service, FieldReader const& read)
     Expansion const reference = read.peek(field);
     KafkaImage image = identify_image(reference.text);
     if (image.version && !reference.unresolved.empty())
-        read.difference(field, "the variable " + reference.unresolved.front() +
-                                   " is not set, and is assumed not to change the Kafka version");
+        read.difference(field,
+                        "the variable " + reference.unresolved.front() +
+                            " is not set, and is assumed not to change the Kafka version",
+                        impacts::recent_version);
     else
         image = identify_image(read.text(field));
-    auto const report = [&](std::string const& reason) {
-        read.difference(field.otherwise(service).origin, "image", reason);
+    auto const report = [&](std::string const& reason, Impact impact) {
+        read.difference(field.otherwise(service).origin, "image", reason, impact);
     };
     YamlNode const& environment = service["environment"];
     if (image.family == ImageFamily::unknown &&
@@ -46,13 +50,23 @@ KafkaImage service_image(YamlNode const& service, FieldReader const& read)
             image.family = ImageFamily::wurstmeister;
             convention = "it is read like wurstmeister's";
         }
-        report("the image is not known; " + convention);
+        report("the image is not known; " + convention,
+               doubts_faults("import the output of `kafka-configs --describe --all` instead"));
     } else if (!image.version && !image.likely_version && !read.is_resolved()) {
-        report("the tag does not name a Kafka version");
+        report("the tag does not name a Kafka version", impacts::recent_version);
     }
     if (contains_one_of(reference.text, {"cp-server"}))
-        report("Confluent Server is simulated as Apache Kafka");
+        report("Confluent Server is simulated as Apache Kafka",
+               harmless("a known extension of storage or replication is a difference of its own"));
     return image;
+}
+
+bool only_starts_kafka(std::string const& script)
+{
+    static Pattern const known(R"( (?:(?:\S*sh\s+-\w*c|exec|export|\w+=\$\(|["']) )*)"
+                               R"(\S*(?:kafka-storage|kafka-server-start|/docker/run)\b[^>]*| )");
+    return std::ranges::all_of(split_at_any(script, ";&|\n"),
+                               [](std::string const& command) { return known.matches(command); });
 }
 
 // The arguments `--override KEY=VALUE` of kafka-server-start.
@@ -151,11 +165,13 @@ ComposeServer read_compose_server(YamlNode const& service, FieldReader const& re
     bool complete = true;
     for (YamlNode const& file : service["env_file"].items()) {
         if (!file.reported) {
-            remedy = unread_file_message(read.peek(file["path"].otherwise(file)).text);
+            std::string const path = read.peek(file["path"].otherwise(file)).text;
+            remedy = unread_file_message(path);
             complete = false;
-            read.difference(file, remedy);
-            if (file["required"].text != "false")
-                read.facts.blindspots.push_back({Blindspot::Kind::unread_settings, file.origin});
+            bool const is_absent =
+                file["required"].text == "false" &&
+                !is_present(std::filesystem::path{file.origin.file}.parent_path() / path);
+            read.difference(file, remedy, is_absent ? impacts::as_deployed : doubts_all());
         }
     }
     StartCommand const command{service_command(service, read)};
@@ -167,7 +183,10 @@ ComposeServer read_compose_server(YamlNode const& service, FieldReader const& re
     if (!command.text.empty())
         read.difference(
             service["command"].otherwise(service["entrypoint"]).origin, "command",
-            "the files that this start command reads or edits can contain further settings");
+            "the files that this start command reads or edits can contain further settings",
+            only_starts_kafka(command.text)
+                ? harmless("it runs only Kafka's own scripts, whose arguments are read")
+                : doubts_all("move them into the environment"));
     auto const read_variables = [&] {
         Settings const declared = image_settings(family, service["environment"], read);
         // A setting in an unread env_file would make Apache's image discard its defaults.
@@ -194,7 +213,8 @@ ComposeServer read_compose_server(YamlNode const& service, FieldReader const& re
     if (command.is_direct() && !mount && !has_mode() && has_server_environment(service)) {
         read.difference(service["environment"].origin, "environment",
                         "it is assumed that the start command writes these variables into the "
-                        "server's properties, because it has no other settings");
+                        "server's properties, because it has no other settings",
+                        doubts_all("import its server.properties"));
         Settings const overrides = std::exchange(server.settings, {});
         read_variables();
         server.settings.insert(server.settings.end(), overrides.begin(), overrides.end());
@@ -212,7 +232,8 @@ SupervisorFacts read_restart_policy(YamlNode const& service, FieldReader const& 
     auto docker = default_supervisor("Docker", service.origin, {100_ms, 1_min, 10_s, 10_s});
     if (YamlNode const& signal = service["stop_signal"];
         read.peek(signal).text.ends_with("KILL") || signal.text == "9")
-        read.difference(signal, "simulated servers are stopped with a controlled shutdown");
+        read.difference(signal, "simulated servers are stopped with a controlled shutdown",
+                        doubts_rolling_restart("use SIGTERM"));
     if (YamlNode const& grace = service["stop_grace_period"])
         docker.termination_grace_period = {compose_duration(grace, read), grace.origin};
     YamlNode const& deploy = service.at("deploy.restart_policy");
@@ -220,8 +241,10 @@ SupervisorFacts read_restart_policy(YamlNode const& service, FieldReader const& 
     read.difference(contains_one_of(read.peek(condition).text, {"on-failure:"})
                         ? condition
                         : deploy["max_attempts"],
-                    "the limit on the number of restarts is not simulated");
-    read.difference(deploy["delay"], "Docker's default back-off is simulated instead");
+                    "the limit on the number of restarts is not simulated",
+                    harmless("a server that exits by itself is a finding of its own"));
+    read.difference(deploy["delay"], "Docker's default back-off is simulated instead",
+                    harmless("it only moves the restart of a server that exited by itself"));
     std::string const policy = deploy && !condition ? "any" : read.text(condition);
     docker.restarts = policy.starts_with("on-failure") ||
                       equals_one_of(policy, {"always", "unless-stopped", "any"});

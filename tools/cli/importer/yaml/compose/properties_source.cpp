@@ -215,16 +215,17 @@ read_mounted_properties(ComposeServer& server, StartCommand const& command, Fiel
     } else if (chosen != nullptr && read.is_resolved()) {
         load_mounted_file(*chosen, server, read);
     } else if (chosen != nullptr) {
-        read.difference(*chosen->mount, unread_file_message(chosen->source));
-        read.facts.blindspots.push_back({Blindspot::Kind::unread_settings, chosen->mount->origin});
+        read.difference(*chosen->mount, unread_file_message(chosen->source), doubts_all());
     }
     for (MountedFile const& file : files) {
         if (file.input == nullptr && !has_server_file_name(file.target))
             continue;
-        read.difference(*file.mount, "not applied: the server does not read a file at this path" +
-                                         (paths.empty() || !command.text.empty()
-                                              ? ""
-                                              : "; the image reads " + paths.front()));
+        read.difference(*file.mount,
+                        "not applied: the server does not read a file at this path" +
+                            (paths.empty() || !command.text.empty()
+                                 ? ""
+                                 : "; the image reads " + paths.front()),
+                        impacts::as_deployed);
         // The input can be a copy of the mounted file, or the file of a named config.
         std::string const name = std::filesystem::path{file.target}.filename().string();
         for (NodeFacts const& node : read.facts.nodes)

@@ -139,7 +139,8 @@ YamlNode const& strimzi_pod_template(YamlNode const& spec, YamlNode const& kafka
         return pool_template;
     if (spec["template"] && (!version || *version < kafka::KafkaVersion{4, 2}))
         read.difference(shared.origin, shared.path,
-                        "before 0.49, Strimzi ignores it in a pool that has its own template");
+                        "before 0.49, Strimzi ignores it in a pool that has its own template",
+                        doubts_faults("copy it into the pool's template"));
     return shared;
 }
 
@@ -195,11 +196,15 @@ void read_strimzi_nodes(YamlNode const& cluster, YamlNodes pools, Settings const
     std::vector<StrimziPool> groups;
     if (annotation != "enabled" && spec["replicas"] && (!kraft || pools.empty())) {
         for (YamlNode const* pool : pools)
-            read.difference(*pool, "the node pool is not imported, because the Kafka resource "
-                                   "lacks the annotation strimzi.io/node-pools: enabled");
+            read.difference(*pool,
+                            "the node pool is not imported, because the Kafka resource "
+                            "lacks the annotation strimzi.io/node-pools: enabled",
+                            impacts::as_deployed);
         if (kraft)
-            read.difference(spec["replicas"], "without ZooKeeper or node pools, each replica is "
-                                              "assumed to be a broker and a controller");
+            read.difference(spec["replicas"],
+                            "without ZooKeeper or node pools, each replica is "
+                            "assumed to be a broker and a controller",
+                            doubts_faults("import the node pools"));
         groups.push_back({&cluster, &spec, kraft ? "broker,controller" : "broker"});
     } else {
         for (char const* key : {"replicas", "storage"})

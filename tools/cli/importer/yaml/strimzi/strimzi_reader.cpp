@@ -44,7 +44,8 @@ Settings strimzi_config(YamlNode const& config, std::optional<kafka::KafkaVersio
             continue;
         }
         if (since_0_48 && version.value_or(oldest_in_0_48) == oldest_in_0_48)
-            read.difference(entry, "it is imported, but Strimzi ignores it before 0.48");
+            read.difference(entry, "it is imported, but Strimzi ignores it before 0.48",
+                            doubts_faults("state spec.kafka.version, or remove the setting"));
         read.setting(entry, entry.key, settings);
     }
     return settings;
@@ -112,28 +113,34 @@ void read_strimzi_kafka(YamlNode const& cluster, YamlNodes const& pools, FieldRe
     read.ignore(spec["livenessProbe"], "Strimzi's probe passes while a broker recovers its logs");
     auto const* const misplaced =
         "not imported: Strimzi reads settings only from spec.kafka.config";
-    read.difference(cluster.at("spec.config"), misplaced);
+    read.difference(cluster.at("spec.config"), misplaced, impacts::as_deployed);
     for (YamlNode const* pool : pools)
-        read.difference(pool->at("spec.config"), misplaced);
-    read.difference(spec["quotas"], "the limits of the quota plugin are not imported");
+        read.difference(pool->at("spec.config"), misplaced, impacts::as_deployed);
+    read.difference(spec["quotas"], "the limits of the quota plugin are not imported",
+                    impacts::quota);
     read.difference(spec["authorization"],
-                    "authorization is not simulated; all requests are allowed");
-    read.difference(cluster.at("spec.cruiseControl"), "Cruise Control is not simulated");
+                    "authorization is not simulated; all requests are allowed",
+                    impacts::access_control);
+    read.difference(cluster.at("spec.cruiseControl"), "Cruise Control is not simulated",
+                    harmless("it keeps the replication factors and settings of topics"));
 }
 
 void read_strimzi_topic(YamlNode const& topic, FieldReader const& read)
 {
     if (YamlNode const& managed = topic.at("metadata.annotations")["strimzi.io/managed"];
         managed.text == "false")
-        read.difference(managed, "the topic is unmanaged, so it may differ from this resource");
+        read.difference(managed, "the topic is unmanaged, so it may differ from this resource",
+                        doubts_all("import `kafka-topics --describe` instead"));
     for (YamlNode const& condition : topic.at("status.conditions").items())
         if (condition["type"].text == (condition["status"].text == "True" ? "NotReady" : "Ready"))
             read.difference(condition,
-                            "the topic is not ready, so it may differ from this resource");
+                            "the topic is not ready, so it may differ from this resource",
+                            doubts_all("import `kafka-topics --describe` instead"));
     YamlNode const& spec = topic["spec"];
     for (YamlNode const& field : spec.entries())
         if (!equals_one_of(field.key, {"topicName", "partitions", "replicas", "config"}))
-            read.difference(field, "KafkaTopic has no such field, so it is not imported");
+            read.difference(field, "KafkaTopic has no such field, so it is not imported",
+                            impacts::as_deployed);
     TopicFacts result{topic.origin,
                       read.text(spec["topicName"].otherwise(
                           required_field(required_field(topic, "metadata"), "name"))),
@@ -213,7 +220,8 @@ std::map<std::string, YamlNodes> strimzi_members(std::vector<YamlNode> const& re
         read.difference(
             owner.origin, "",
             "resources left out because their label or namespace selects another cluster: " +
-                std::to_string(foreign));
+                std::to_string(foreign),
+            impacts::as_deployed);
     return members;
 }
 
