@@ -195,7 +195,7 @@ class Limits(Case):
         files = {"server.properties": SERVER + "ssl.key.password=tangerine\n"}
         self.assess(files, "lost-disk", "--out=.", "--report=markdown=a.md", code=1)
         for path in self.folder.iterdir():
-            if path.suffix not in (".patch", ".properties"):
+            if path.suffix != ".properties":
                 self.assertNotIn("tangerine", path.read_text())
 
     def test_a_file_outside_the_current_folder_is_patched(self) -> None:

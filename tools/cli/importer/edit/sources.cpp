@@ -5,7 +5,9 @@
 #include <tuple>
 
 #include "model/base/config/values.h"
+#include "tools/cli/importer/input/pattern.h"
 #include "tools/cli/importer/input/secrets.h"
+#include "tools/cli/importer/input/variables.h"
 #include "tools/cli/importer/yaml/deployment.h"
 
 namespace odradek::importer {
@@ -241,6 +243,28 @@ void require_editable_file(Sources const& sources, Origin const& origin)
         throw Uneditable{"the input is not a file"};
 }
 
+// A patch quotes each line that it changes, and a last line without an ending if lines follow it.
+// That one can be any part of a secret, so it must be recognized as harmless.
+void require_printable_lines(EditableText const& text, TextEdits const& edits)
+{
+    static Pattern const harmless_end(R"((?:[\s-]*["']?([\w.-]+)["']? [:=] ["']?)"
+                                      R"((?:(\d{1,3}|true|false|all)["']?\s*|.*))|[\s\]}]*)");
+    for (TextEdit const& edit : edits) {
+        std::string_view const line = text.lines()[edit.line];
+        bool const is_appended = edit.offset == line.size();
+        if (is_appended && line.ends_with('\n'))
+            continue;
+        if (may_show_secret(line))
+            throw Uneditable{"a patch would quote a line that can have a secret"};
+        if (!is_appended)
+            continue;
+        auto const parts = harmless_end.match(line);
+        if (!parts ||
+            (!(*parts)[1].empty() && (*parts)[2].empty() && !affects_scenario((*parts)[1])))
+            throw Uneditable{"a patch would quote the last line, which has no line ending"};
+    }
+}
+
 }  // namespace
 
 Placement Sources::place(ValueChange change) const
@@ -252,7 +276,8 @@ Placement Sources::place(ValueChange change) const
         if (result.obstacle.empty()) {
             for (Site const& site : result.sites)
                 require_editable_file(*this, site.origin);
-            edits({result});
+            for (auto const& [file, own] : edits({result}))
+                require_printable_lines(EditableText{contents.at(file)}, own);
         }
     } catch (Uneditable const& error) {
         result.obstacle = error.reason;

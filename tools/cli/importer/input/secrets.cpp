@@ -45,6 +45,19 @@ bool looks_secret(std::string_view value)
     return secret.occurs_in(value);
 }
 
+bool may_show_secret(std::string_view line)
+{
+    static Pattern const word(R"([\w.+-]+)");
+    static Pattern const login(
+        R"((?i)\s(?:-u|-p|--user)\b|\b(?:pw|bearer|basic|scram|user_\w+)\b|-----END)");
+    if (looks_secret(line) || login.occurs_in(line))
+        return true;
+    while (auto const found = word.consume(line))
+        if (is_secret_key(found->front()) || looks_encoded(found->front()))
+            return true;
+    return false;
+}
+
 std::string printable_key(std::string_view key)
 {
     static Pattern const name(R"([\w.\[\]/*%<>-]+)");

@@ -124,8 +124,8 @@ std::string imported_change_text(Output const& output, SafeSetting const& change
 std::string apply_command(Patch const& patch)
 {
     return patch.folder.empty()
-               ? "git apply " + shell_word(patch.file)
-               : fmt::format("git -C {} apply {}", shell_word(patch.folder),
+               ? "git apply --unidiff-zero " + shell_word(patch.file)
+               : fmt::format("git -C {} apply --unidiff-zero {}", shell_word(patch.folder),
                              shell_word(std::filesystem::absolute(patch.file).string()));
 }
 
@@ -154,7 +154,8 @@ std::vector<std::string> patch_notes(Output const& output)
 
 std::string patch_file_text(Output const& output)
 {
-    std::string text;
+    std::string text =
+        "# This patch has no context lines. Apply it once, with git apply --unidiff-zero.\n";
     for (std::string const& note : patch_notes(output))
         text += "# " + sim::one_line(note) + "\n";
     return text + output.patch->diff;

@@ -1,7 +1,6 @@
 #include "tools/cli/commands/assess/patch/unified_diff.h"
 
 #include <algorithm>
-#include <utility>
 
 #include <fmt/format.h>
 
@@ -37,37 +36,30 @@ std::string diff_file_name(std::string const& path)
 
 }  // namespace
 
-// The context is one line, the least that git takes, because any other line can have a secret.
+// It has no context, because any unchanged line can have a secret.
 std::string unified_diff(std::string const& path, std::vector<std::string_view> const& before,
                          std::vector<std::string> const& after)
 {
-    auto const differs = [&](std::size_t i) { return i < before.size() && before[i] != after[i]; };
-    auto const is_kept = [&](std::size_t i) {
-        return before[i].ends_with('\n') && after[i].starts_with(before[i]);
-    };
-    auto const is_shown = [&](std::size_t i) {
-        return i < before.size() &&
-               (differs(i) || differs(i - 1) || (differs(i + 1) && !is_kept(i + 1)));
+    // An empty range is named after the line in front of it.
+    auto const range = [](std::size_t start, std::size_t count) {
+        return fmt::format("{},{}", start + (count != 0 ? 1 : 0), count);
     };
     std::string hunks;
     std::size_t new_line = 0;
-    for (std::size_t line = 0; line < before.size(); ++line, ++new_line) {
-        std::string body;
-        std::string added;  // These lines follow all removed ones before the next unchanged line.
-        std::size_t const old_start = line;
-        std::size_t const new_start = new_line;
-        for (; is_shown(line); ++line) {
-            std::size_t const kept = !differs(line) || is_kept(line) ? before[line].size() : 0;
-            if (kept != 0)
-                body += std::exchange(added, {});
-            append_diff_lines(body, kept != 0 ? ' ' : '-', before[line]);
-            new_line +=
-                (kept != 0 ? 1 : 0) + append_diff_lines(added, '+', after[line].substr(kept));
+    for (std::size_t line = 0; line < before.size(); ++line) {
+        if (before[line] == after[line]) {
+            ++new_line;
+            continue;
         }
-        if (!body.empty())
-            hunks += fmt::format("@@ -{},{} +{},{} @@\n{}", old_start + 1, line - old_start,
-                                 new_start + (new_line != new_start ? 1 : 0), new_line - new_start,
-                                 body + added);
+        bool const is_kept = before[line].ends_with('\n') && after[line].starts_with(before[line]);
+        std::size_t const kept = is_kept ? 1 : 0;
+        std::string body;
+        std::size_t const removed = is_kept ? 0 : append_diff_lines(body, '-', before[line]);
+        std::size_t const added =
+            append_diff_lines(body, '+', after[line].substr(is_kept ? before[line].size() : 0));
+        hunks += fmt::format("@@ -{} +{} @@\n{}", range(line + kept, removed),
+                             range(new_line + kept, added), body);
+        new_line += kept + added;
     }
     return hunks.empty() ? ""
                          : fmt::format("--- {}\n+++ {}\n{}", diff_file_name("a/" + path),

@@ -1,4 +1,4 @@
-// Writes the changes of one file as a unified diff.
+// Writes the changes of one file as a unified diff without context, for `git apply --unidiff-zero`.
 #pragma once
 
 #include <string>
