@@ -205,7 +205,8 @@ std::string mask_passwords(std::string_view text)
          at = text.find_first_of(key_characters, at)) {
         std::size_t const begin = at;
         at = text.find_first_not_of(key_characters, at);
-        if (at < text.size() && text.substr(begin, at - begin + 1) == "users\"")
+        if (at < text.size() && (text.substr(begin, at - begin + 1) == "users\"" ||
+                                 text.substr(0, at + 1).ends_with("/users=")))
             mask_user_shorthands(masked, at);
         if (at >= text.size() || !resembles_password(std::string{text.substr(begin, at - begin)}))
             continue;
