@@ -8,6 +8,7 @@
 #include "sim/storage/plugin_backend.h"
 #include "sim/storage/posix_backend.h"
 #include "tools/cli/host/whole_file.h"
+#include "tools/cli/runner/loading/load.h"
 #include "tools/library/simulation_state.h"
 
 namespace odradek {
@@ -16,9 +17,9 @@ namespace {
 
 std::unique_ptr<sim::Storage> open_backend(Backend const& backend, kafka::Scenario const& scenario,
                                            std::uint64_t seed)
-{
+try {
     constexpr std::string_view plugin_prefix = "plugin:";
-    std::string const& name = backend.name.empty() ? scenario.storage.backend : backend.name;
+    std::string const name = cli::choose_backend(backend.name, scenario, "the backend argument");
     bool const is_plugin = name.starts_with(plugin_prefix);
     if (name != "memory" && name != "posix" && !is_plugin)
         throw SimulationError(fmt::format(
@@ -28,22 +29,21 @@ std::unique_ptr<sim::Storage> open_backend(Backend const& backend, kafka::Scenar
                                           name == "memory" ? "takes no" : "needs a"));
     if (name == "memory")
         return nullptr;
-    try {
-        odradek_backend const* const plugin =
-            is_plugin ? &sim::load_backend(name.substr(plugin_prefix.size())) : nullptr;
-        auto directory =
-            sim::DataDirectory::create(backend.directory, {{"backend", name},
-                                                           {"scenario", scenario.name},
-                                                           {"variant", scenario.variant},
-                                                           {"seed", std::to_string(seed)}});
-        if (is_plugin)
-            return std::make_unique<sim::PluginStorage>(*plugin, std::move(directory),
-                                                        backend.sync);
-        return std::make_unique<sim::PosixStorage>(
-            std::move(directory), sim::PosixStorage::Options{.sync = backend.sync});
-    } catch (sim::StorageError const& error) {
-        throw simulation_error({cli::ExitCode::io, error.path, error.message, error.suggestion});
-    }
+    odradek_backend const* const plugin =
+        is_plugin ? &sim::load_backend(name.substr(plugin_prefix.size())) : nullptr;
+    auto directory =
+        sim::DataDirectory::create(backend.directory, {{"backend", name},
+                                                       {"scenario", scenario.name},
+                                                       {"variant", scenario.variant},
+                                                       {"seed", std::to_string(seed)}});
+    if (is_plugin)
+        return std::make_unique<sim::PluginStorage>(*plugin, std::move(directory), backend.sync);
+    return std::make_unique<sim::PosixStorage>(std::move(directory),
+                                               sim::PosixStorage::Options{.sync = backend.sync});
+} catch (sim::StorageError const& error) {
+    throw simulation_error({cli::ExitCode::io, error.path, error.message, error.suggestion});
+} catch (cli::UserError const& error) {
+    throw simulation_error(error);
 }
 
 }  // namespace

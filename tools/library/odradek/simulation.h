@@ -41,7 +41,8 @@ using Property = std::function<bool(View const&)>;
 
 // The storage for the servers' disks. It does not affect the run, unless it loses data.
 struct Backend {
-    std::string name{};       // "memory", "posix" or "plugin:PATH". Empty: as the scenario says.
+    // "memory", "posix" or "plugin:PATH". Empty: the scenario's, which must not be a plugin.
+    std::string name{};
     std::string directory{};  // New or empty. The memory backend has none.
     bool sync{true};          // False omits fsync.
 };

@@ -14,6 +14,7 @@
 #include "tools/cli/host/path_part.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/loading/load.h"
 
 namespace odradek::cli {
 
@@ -100,13 +101,13 @@ bool has_plugin_options(Sweep const& sweep)
 DataPlan plan_data(RunArguments const& arguments, Sweep const& sweep, unsigned jobs)
 {
     DataPlan plan;
-    plan.backend = canonical(arguments.backend);
-    bool const typed = !plan.backend.empty();
+    bool const typed = !arguments.backend.empty();
     for (Variant const& variant : sweep.variants) {
-        std::string const& asked = variant.scenario->storage.backend;
+        std::string const asked =
+            choose_backend(canonical(arguments.backend), *variant.scenario, "--backend");
         if (plan.backend.empty())
             plan.backend = asked;
-        else if (!typed && plan.backend != asked)
+        else if (plan.backend != asked)
             throw usage_error("the variants use different storage backends",
                               "choose one with --backend");
     }
