@@ -145,12 +145,7 @@ void check_import_arguments(ImportArguments const& a)
         return;
     if (a.import_report == "-")
         throw usage_error("--import-report: the scenario is written to stdout", "name a file");
-    std::vector<std::string> inputs = a.from;
-    inputs.push_back(a.command_config);
-    for (std::string const& input : inputs)
-        if (std::error_code error; std::filesystem::equivalent(input, a.import_report, error))
-            throw usage_error("--import-report would overwrite an input", "name another file");
-    check_writable(a.import_report);
+    check_output(a.import_report);
 }
 
 importer::Facts read_imported_inputs(ImportArguments const& arguments,
@@ -255,7 +250,7 @@ ImportedScenario import_scenario(ImportArguments const& arguments, OutputArgumen
     std::vector<kafka::Diagnostic> const warnings =
         validate_new_scenario(text, scenario, patched.empty());
     if (!arguments.import_report.empty() && patched.empty())
-        write_file(arguments.import_report, import_report_json(ledger, scenario));
+        write_output(arguments.import_report, import_report_json(ledger, scenario));
     std::string messages;
     if (arguments.imports())
         messages =

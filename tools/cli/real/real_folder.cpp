@@ -55,8 +55,7 @@ void prepare_real_folder(std::string const& out, kafka::Scenario const& scenario
     RealOrigin origin;
     origin.release = release;
     origin.virtual_time = virtual_time;
-    std::string const path = RunFolder(out, scenario, scenario.run.seed.value_or(1), origin).path();
-    remove_run_folder(path);
+    RunFolder(out, scenario, scenario.run.seed.value_or(1), origin).discard();
 }
 
 std::string save_real_folder(std::string const& out, kafka::Scenario const& scenario,

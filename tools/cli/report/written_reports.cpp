@@ -63,7 +63,7 @@ void write_reports(std::vector<cli::ReportFile> const& files, ReportData data,
         throw cli::UserError{cli::ExitCode::interrupted, files.front().path,
                              "not written, because the run was interrupted"};
     for (cli::ReportFile const& file : files)
-        cli::write_file(file.path, in_format(file.format, data));
+        cli::write_output(file.path, in_format(file.format, data));
 }
 
 }  // namespace odradek::report

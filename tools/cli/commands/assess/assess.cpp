@@ -163,28 +163,13 @@ std::uint64_t first_seed(AssessArguments const& arguments, kafka::Scenario const
     return seeds.has_first ? seeds.first : scenario.run.seed.value_or(1);
 }
 
-// Fails before the runs if a result could not be saved, or would replace an input.
-void prepare_outputs(AssessArguments const& arguments, std::vector<ReportFile> const& reports,
-                     std::string const& name)
+// Fails before the runs if a result could not be saved.
+void prepare_outputs(std::string const& out, std::string const& name)
 {
-    namespace fs = std::filesystem;
-    if (arguments.out.empty())
+    if (out.empty())
         throw usage_error("--out: the folder name is empty", "use . for the current folder");
-    std::string const prefix = fs::weakly_canonical(fs::absolute(file_prefix(arguments.out, name)));
-    for (auto const& inputs :
-         {arguments.files, arguments.inputs.from, {arguments.inputs.command_config}})
-        for (std::string const& input : inputs) {
-            std::error_code missing;
-            for (ReportFile const& file : reports)
-                if (fs::equivalent(file.path, input, missing))
-                    throw usage_error(fmt::format("--report: \"{}\" is an input", file.path),
-                                      "choose another name");
-            if (fs::canonical(input, missing).string().starts_with(prefix))
-                throw usage_error(fmt::format("the results could overwrite \"{}\"", input),
-                                  "choose another folder with --out");
-        }
-    fs::create_directories(arguments.out);
-    check_writable(prefix + "fixed.json");
+    std::filesystem::create_directories(out);
+    check_output(file_prefix(out, name) + "fixed.json");
 }
 
 // Assesses the files as they are after the patch, which need not give the scenario with the
@@ -235,7 +220,7 @@ void print_assessment(Output const& output, AssessArguments const& arguments,
     add_github_summary(assessment_markdown(output));
     for (ReportFile const& file : reports)
         if (!file.shows_runs())
-            write_file(file.path, render(file.format, {}));
+            write_output(file.path, render(file.format, {}));
     std::erase_if(reports, [](ReportFile const& file) { return !file.shows_runs(); });
     // The values of --var can be secrets.
     write_run_reports(output, reports,
@@ -261,11 +246,11 @@ ExitCode assess_command(AssessArguments const& arguments)
     options.first_seed = first_seed(arguments, *scenario);
     if (input.sources)
         options.has_ephemeral_brokers = has_only_ephemeral_brokers(input.sources->facts);
-    prepare_outputs(arguments, reports, scenario->name);
+    prepare_outputs(arguments.out, scenario->name);
     if (input.is_imported) {
         input.text.name = (std::filesystem::path{arguments.out} / "imported-").string() +
                           scenario->name + ".json";
-        write_file(input.text.name, input.text.text);
+        write_output(input.text.name, input.text.text);
         if (!arguments.quiet)
             fmt::print(stderr, "odradek: the scenario is saved as {}\n",
                        shell_word(input.text.name));

@@ -130,7 +130,7 @@ void check_findings_folder(std::string const& folder)
     if (folder.empty())
         throw usage_error("--out: the folder name is empty", "use . for the current folder");
     bool const created = std::filesystem::create_directories(folder);
-    check_writable(folder + "/finding.json");
+    check_output(folder + "/finding.json");
     if (created)
         std::filesystem::remove(folder);
 }
@@ -145,11 +145,6 @@ ExitCode explore_command(ExploreArguments const& arguments)
     std::optional<kafka::Scenario> scenario = load_explored_scenario(arguments);
     if (!scenario)
         return ExitCode::invalid;
-    for (ReportFile const& file : reports)
-        if (std::error_code missing;
-            std::filesystem::equivalent(file.path, arguments.files[0], missing))
-            throw usage_error(fmt::format("--report: \"{}\" is the scenario file", file.path),
-                              "choose another name");
     Exploration all;
     all.baseline = make_baseline(std::move(*scenario));
     all.context = read_search_options(arguments, all.baseline.scenario);
@@ -169,7 +164,7 @@ ExitCode explore_command(ExploreArguments const& arguments)
     std::fflush(stdout);
     for (ReportFile const& file : reports)
         if (!file.shows_runs())
-            write_file(file.path, render(file.format, Paint{}));
+            write_output(file.path, render(file.format, Paint{}));
     std::erase_if(reports, [](ReportFile const& file) { return !file.shows_runs(); });
     write_finding_reports(all, reports, "odradek explore " + arguments.line);
     return all.exit_code();

@@ -243,7 +243,7 @@ RunRecord run_seed(std::size_t run, Sweep const& sweep, RunArguments const& argu
             folder->finish(one_run_json(sweep, record), record);
         if (!arguments.client_events.empty() && record.outcome != Outcome::broken &&
             record.outcome != Outcome::interrupted)
-            write_file(arguments.client_events, client_events(request));
+            write_output(arguments.client_events, client_events(request));
     } catch (UserError const& error) {
         not_kept = error.file + ": " + error.message;
     }
@@ -323,6 +323,8 @@ ExitCode run_as_told(RunArguments const& arguments)
     if (!arguments.client_events.empty() && (sweep.run_count() != 1 || options.until))
         throw usage_error("--client-events needs one complete run",
                           "choose it with --variant and --seed, and omit --until");
+    if (!arguments.client_events.empty())
+        check_output(arguments.client_events);
     check_choice(options.story, sweep.variants, options.until);
     DataPlan const data = plan_data(arguments, sweep, options.jobs);
     // What repeats the run needs no files, unless somebody asks for them.

@@ -162,7 +162,7 @@ ExitCode shrink_on_real_kafka(ShrinkArguments const& arguments)
     if (!scenario)
         return ExitCode::invalid;
     if (!arguments.output.empty())
-        check_writable(arguments.output);
+        check_output(arguments.output);
     KafkaHome const kafka = prepare_kafka(arguments.real);
     Shrunk shrunk;
     RealShrinker shrinker(arguments, kafka, shrunk);
@@ -195,7 +195,7 @@ ExitCode shrink_on_real_kafka(ShrinkArguments const& arguments)
     shrunk.file = arguments.output;
     shrunk.real_options = real_options_text(arguments);
     if (!shrunk.file.empty())
-        write_file(shrunk.file, kafka::concise_json(shrunk.after));
+        shrunk.file = write_output(shrunk.file, kafka::concise_json(shrunk.after));
     fmt::print("{}", json ? shrunk_json(shrunk)
                           : shrunk_text(shrunk, Paint{shows_color(arguments.color, stdout)}));
     if (shrunk.stopped_early && !arguments.quiet)

@@ -91,7 +91,7 @@ ExitCode output_scenario(Scenario const& scenario, std::string const& file)
     if (file.empty())
         fmt::print("{}", text);
     else
-        write_file(file, text);
+        write_output(file, text);
     return ExitCode::held;
 }
 

@@ -249,7 +249,7 @@ static ExitCode shrink(ShrinkArguments const& arguments)
     Beginning start = read_beginning(arguments);
     for (std::string const& file : {arguments.output, arguments.doctest})
         if (!file.empty())
-            check_writable(file);
+            check_output(file);
     catch_interrupts();
     if (start.run.scenario->has_program_workload())
         return shrink_programs(start.run, start.seeds, arguments, plan);
@@ -277,9 +277,9 @@ static ExitCode shrink(ShrinkArguments const& arguments)
     run_to_the_end(shrunk.after, shrunk.breach);
     give_words(shrunk.after, shrunk.breach, start, shrunk.file);
     if (!shrunk.file.empty())
-        write_file(shrunk.file, kafka::concise_json(shrunk.after));
+        shrunk.file = write_output(shrunk.file, kafka::concise_json(shrunk.after));
     if (!arguments.doctest.empty())
-        write_file(arguments.doctest, doctest_text(shrunk));
+        write_output(arguments.doctest, doctest_text(shrunk));
     fmt::print("{}", json ? shrunk_json(shrunk)
                           : shrunk_text(shrunk, Paint{shows_color(arguments.color, stdout)}));
     std::fflush(stdout);

@@ -230,6 +230,7 @@ RunRecord ProgramExecutor::execute(std::size_t run) const
         settings.on_cells = CellReporter{run, campaign_.seed_of(run), settings.check.has_value()};
     ProgramRun result = run_with_limit(run, settings, folder.path());
     RunRecord& record = result.record;
+    folder.commit(record);
     set_test_details(record, describe_program_run(result, choice.settings, folder.path()));
     if (reports_cells_ && has_failed(record))  // The replay for its trace takes time.
         send_partial_result(run, record);
@@ -337,7 +338,7 @@ void ProgramExecutor::finish(RunsDone const& done) const
 {
     std::error_code ignored;
     for (auto const& [directory, lock] : locks_)
-        if (fs::is_symlink(directory + "/latest", ignored))
+        if (!interrupted_flag() && fs::is_symlink(directory + "/latest", ignored))
             fs::remove(directory + "/latest", ignored);
     std::set<std::string> linked;
     try {

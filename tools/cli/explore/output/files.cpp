@@ -47,12 +47,11 @@ void save_findings(Exploration& all, std::string const& folder)
                                         name_of(category).key, number, suffix);
             scenario.description = fmt::format("{}, {}.", finding_title(finding), note);
             std::filesystem::create_directories(folder);
-            std::string path = std::filesystem::path{folder} / (scenario.name + ".json");
             // The concise form takes time to find.
-            write_file(path, all.context.runner->must_stop()
-                                 ? kafka::resolved_json(scenario)
-                                 : finding_file_text(scenario, finding));
-            return path;
+            return write_output(std::filesystem::path{folder} / (scenario.name + ".json"),
+                                all.context.runner->must_stop()
+                                    ? kafka::resolved_json(scenario)
+                                    : finding_file_text(scenario, finding));
         };
         if (finding.confirmed)
             finding.file = save(finding.full.scenario, "", "found by odradek explore");

@@ -10,6 +10,7 @@
 
 #include "model/base/text/utf8.h"
 #include "tools/cli/host/user_error.h"
+#include "tools/cli/host/whole_file.h"
 #include "tools/cli/importer/input/input_error.h"
 #include "tools/cli/importer/input/pattern.h"
 #include "tools/cli/output/plain_text.h"
@@ -78,6 +79,7 @@ std::string read_bounded_input(std::FILE* file, std::string const& name)
 
 std::string read_input_bytes(std::string const& path, std::string const& name)
 {
+    cli::note_input(path == "-" ? "/dev/stdin" : path);
     if (path == "-")
         return read_bounded_input(stdin, name);
     std::unique_ptr<std::FILE, int (*)(std::FILE*)> const file(std::fopen(path.c_str(), "rb"),

@@ -125,8 +125,8 @@ void put_out(CampaignResult const& result, SweepArguments const& arguments)
         if (file.shows_runs())
             with_runs.push_back(file);
         else
-            write_file(file.path,
-                       campaign_in_format(result, file.format, arguments.verbose, Paint{}));
+            write_output(file.path,
+                         campaign_in_format(result, file.format, arguments.verbose, Paint{}));
     if (!with_runs.empty())
         write_reports_with_runs(with_runs, result);
 }

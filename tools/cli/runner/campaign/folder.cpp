@@ -313,7 +313,7 @@ SweepFolder::SweepFolder(std::string path, Campaign const& campaign, FolderUse c
     fs::path const plan_file = fs::path(path_) / "sweep.json";
     std::optional<Json> replaced;
     if (holds_sweep(path_)) {
-        Json there = Json::parse(read_file(plan_file.string()), nullptr, false);
+        Json there = Json::parse(read_state_file(plan_file.string()), nullptr, false);
         if (!there.is_object() || there.value("schema", "") != plan_schema)
             throw UserError{ExitCode::io, path_, "does not contain an odradek sweep",
                             "choose another --out directory"};
@@ -327,8 +327,10 @@ SweepFolder::SweepFolder(std::string path, Campaign const& campaign, FolderUse c
             throw UserError{ExitCode::io, path_, difference(there, plan),
                             "overwrite it with --replace, or choose another --out directory"};
         }
-        if (!is_own)
+        if (!is_own) {
+            require_no_input(plan_file.string());
             replaced = std::move(there);
+        }
     } else if (use.restarts ? has_result_files(path_) : !fs::is_empty(path_, error)) {
         throw UserError{ExitCode::io, path_, "is not empty and does not contain a sweep",
                         "choose another --out directory"};

@@ -13,6 +13,7 @@
 #include "tools/cli/host/build_version.h"
 #include "tools/cli/host/path_part.h"
 #include "tools/cli/host/user_error.h"
+#include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/load.h"
 
@@ -81,6 +82,7 @@ bool is_plugin_backend(std::string const& backend) { return backend.starts_with(
 
 odradek_backend const& load_plugin_backend(std::string const& backend)
 {
+    note_input(backend.substr(plugin_prefix.size()));
     try {
         return sim::load_backend(backend.substr(plugin_prefix.size()));
     } catch (sim::StorageError const& error) {

@@ -16,6 +16,7 @@
 #include "model/scenario/reader.h"
 #include "tools/cli/host/build_version.h"
 #include "tools/cli/host/path_part.h"
+#include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/json_text.h"
@@ -36,13 +37,14 @@ constexpr std::array our_files{"history.ndjson",     "result.json",         "sce
                                "run.json"};
 // The files of the servers of a real run, and of the programs of a test.
 constexpr std::array our_directories{"servers", program_output_directory};
+constexpr char const* unfinished_suffix = ".unfinished";
 
 [[noreturn]] void fail(fs::path const& path, std::string const& what, std::error_code error)
 {
     throw io_error(path.string(), what, error);
 }
 
-void make_empty(fs::path const& folder)
+void require_replaceable(fs::path const& folder)
 {
     std::error_code error;
     fs::create_directories(folder, error);
@@ -51,21 +53,58 @@ void make_empty(fs::path const& folder)
     bool const empty = fs::is_empty(folder, error);
     if (error)
         fail(folder, "cannot be read", error);
-    if (empty)
-        return;
-    if (!is_run_folder(folder.string()))
+    if (!empty && !is_run_folder(folder.string()))
         throw io_error(folder.string(), "is not empty and is not a run folder, so it was not "
                                         "overwritten; choose another --out directory");
-    for (char const* name : our_directories) {
-        fs::remove_all(folder / name, error);
-        if (error)
-            fail(folder / name, "cannot be removed", error);
-    }
-    for (char const* name : our_files) {
-        fs::remove(folder / name, error);
-        if (error)
-            fail(folder / name, "cannot be removed", error);
-    }
+}
+
+std::error_code remove_run_files(fs::path const& folder)
+{
+    std::error_code error;
+    for (char const* name : our_directories)
+        if (fs::remove_all(folder / name, error); error)
+            return error;
+    for (char const* name : our_files)
+        if (fs::remove(folder / name, error); error)
+            return error;
+    return {};
+}
+
+void make_empty(fs::path const& folder)
+{
+    if (std::error_code const error = remove_run_files(folder))
+        fail(folder, "cannot be emptied", error);
+}
+
+void erase_run_folder(fs::path const& folder)
+{
+    std::error_code error = remove_run_files(folder);
+    fs::remove(folder, error);
+}
+
+bool has_finished_run(fs::path const& folder)
+{
+    if (!is_run_folder(folder.string()))
+        return false;
+    Json const json = Json::parse(read_state_file((folder / "run.json").string()), nullptr, false);
+    return json.contains("outcome") && json["outcome"] != to_string(Outcome::interrupted);
+}
+
+// `folder` is DIR/<name>/<variant>/<seed>.
+void link_latest(fs::path const& folder)
+{
+    fs::path const link = folder.parent_path().parent_path() / "latest";
+    std::error_code error;
+    fs::file_status const status = fs::symlink_status(link, error);
+    if (fs::exists(status) && !fs::is_symlink(status))
+        throw io_error(link.string(), "is not a link that odradek created, so it was not "
+                                      "overwritten; choose another --out directory");
+    if (interrupted_flag() && has_finished_run(link) && !has_finished_run(folder))
+        return;
+    fs::remove(link, error);
+    fs::create_directory_symlink(folder.parent_path().filename() / folder.filename(), link, error);
+    if (error)
+        fail(link, "cannot be created", error);
 }
 
 std::uint64_t recorded_input_bytes(fs::path const& folder)
@@ -95,26 +134,31 @@ std::string run_folder_path(std::string const& out, kafka::Scenario const& scena
 
 void remove_run_folder(std::string const& path)
 {
-    if (!is_run_folder(path))
-        return;
-    std::error_code error;
-    for (char const* name : our_directories)
-        fs::remove_all(fs::path(path) / name, error);
-    for (char const* name : our_files)
-        fs::remove(fs::path(path) / name, error);
-    fs::remove(path, error);
+    for (std::string const& folder : {path, path + unfinished_suffix})
+        if (is_run_folder(folder) && !is_input(folder + "/scenario.json") &&
+            !(interrupted_flag() && has_finished_run(folder)))
+            erase_run_folder(folder);
 }
 
 RunFolder::RunFolder(std::string const& out, kafka::Scenario const& scenario, std::uint64_t seed,
                      std::optional<RealOrigin> real)
-    : scenario_(scenario), seed_(seed), real_(std::move(real))
+    : scenario_(scenario),
+      seed_(seed),
+      real_(std::move(real)),
+      final_path_(run_folder_path(out, scenario, seed, real_ ? &*real_ : nullptr)),
+      path_(has_finished_run(final_path_) ? final_path_ + unfinished_suffix : final_path_)
 {
-    fs::path const folder = run_folder_path(out, scenario, seed, real_ ? &*real_ : nullptr);
+    std::string const scenario_text = kafka::resolved_json(scenario);
+    // A saved run can be repeated in its own folder.
+    for (std::string const& file : {final_path_ + "/scenario.json", path_ + "/scenario.json"})
+        if (is_input(file) && read_state_file(file) != scenario_text)
+            require_no_input(file);
+    fs::path const folder = path_;
+    require_replaceable(folder);
     make_empty(folder);
-    path_ = folder.string();
     // First what repeats the run: also if it crashes, the folder is good for that.
     write_run_json(nullptr);
-    write_file((folder / "scenario.json").string(), kafka::resolved_json(scenario));
+    write_file((folder / "scenario.json").string(), scenario_text);
     story_.reset(std::fopen((folder / "story.txt").c_str(), "wb"));
     if (!story_)
         fail(folder / "story.txt", "cannot be written", {errno, std::generic_category()});
@@ -149,7 +193,27 @@ void RunFolder::finish(std::string const& result_json, RunRecord const& record)
         throw io_error(path_ + "/history.ndjson", "cannot be written: " + history_failure_);
     write_file((fs::path(path_) / "result.json").string(), result_json);
     write_run_json(&record);
+    commit(record);
 }
+
+void RunFolder::commit(RunRecord const& record)
+{
+    if (path_ == final_path_ || record.outcome == Outcome::interrupted || interrupted_flag())
+        return;
+    // The folder itself stays, because it can be locked, and can contain files of the user.
+    make_empty(final_path_);
+    std::vector<fs::path> const entries{fs::directory_iterator(path_), fs::directory_iterator()};
+    std::error_code error;
+    for (fs::path const& entry : entries)
+        if (fs::rename(entry, final_path_ / entry.filename(), error); error)
+            fail(entry, "cannot be moved to " + final_path_, error);
+    fs::remove(path_, error);
+    path_ = final_path_;
+}
+
+void RunFolder::discard() const { erase_run_folder(path_); }
+
+void RunFolder::mark_latest() const { link_latest(path_); }
 
 void RunFolder::write_run_json(RunRecord const* record)
 {
@@ -185,17 +249,7 @@ void RunFolder::write_run_json(RunRecord const* record)
 void RunFolder::point_latest(std::string const& out, kafka::Scenario const& scenario,
                              std::uint64_t seed, RealOrigin const* real)
 {
-    fs::path const link = fs::path(out) / path_part(scenario.name) / "latest";
-    fs::path const target = fs::path(path_part(scenario.variant)) / run_name(seed, real);
-    std::error_code error;
-    fs::file_status const status = fs::symlink_status(link, error);
-    if (fs::exists(status) && !fs::is_symlink(status))
-        throw io_error(link.string(), "is not a link that odradek created, so it was not "
-                                      "overwritten; choose another --out directory");
-    fs::remove(link, error);
-    fs::create_directory_symlink(target, link, error);
-    if (error)
-        fail(link, "cannot be created", error);
+    link_latest(run_folder_path(out, scenario, seed, real));
 }
 
 namespace {
@@ -283,6 +337,8 @@ SavedRun read_run_folder(std::string const& path)
     if (!fs::is_directory(folder, error))
         throw UserError{ExitCode::io, path, "is not a folder", how_to_write};
     Json const json = read_run_json(folder);
+    for (char const* name : our_files)
+        note_input((folder / name).string());
     std::string const run_file = (folder / "run.json").string();
     SavedRun saved;
     std::string const seed = text_of(json, "seed");

@@ -46,18 +46,25 @@ std::string run_folder_path(std::string const& out, kafka::Scenario const& scena
 
 class RunFolder {
 public:
-    // Makes it, or empties the one of an earlier run. Refuses a folder with other contents. All
-    // failures are UserErrors (74).
+    // Makes it, or empties the one of an earlier run. If that run has finished, this one is written
+    // in SEED.unfinished until commit(). Throws a UserError for a folder with other contents (74),
+    // or one whose scenario is an input and would change (64).
     RunFolder(std::string const& out, kafka::Scenario const& scenario, std::uint64_t seed,
               std::optional<RealOrigin> real = {});
 
     void add_story(std::string_view lines);
     // What goes wrong is said by finish().
     void write_history(kafka::history::History const& history);
+    // Replaces the earlier finished run, unless this one was interrupted. That changes path().
+    void commit(RunRecord const& record);
+    // Writes the result, and commits.
     void finish(std::string const& result_json, RunRecord const& record);
+    void discard() const;  // Removes the files in path().
     std::string const& path() const { return path_; }
 
-    // DIR/<name>/latest.
+    // Points DIR/<name>/latest to path(), for a run that is in progress.
+    void mark_latest() const;
+    // The same for a run that has ended. After an interrupt, it keeps a link to a finished run.
     static void point_latest(std::string const& out, kafka::Scenario const& scenario,
                              std::uint64_t seed, RealOrigin const* real = nullptr);
 
@@ -71,12 +78,14 @@ private:
     kafka::Scenario const& scenario_;
     std::uint64_t seed_;
     std::optional<RealOrigin> real_;
+    std::string final_path_;
     std::string path_;
     std::unique_ptr<std::FILE, Close> story_;
     std::string history_failure_;
 };
 
-// With what it holds of ours; anything else is left alone.
+// Removes only the files of a run, also from SEED.unfinished. It keeps a run whose scenario is an
+// input, and after an interrupt one that has finished.
 void remove_run_folder(std::string const& path);
 
 // What a folder says of its run.

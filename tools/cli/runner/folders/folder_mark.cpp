@@ -12,7 +12,7 @@ bool is_run_folder(std::string const& folder)
 {
     try {
         std::filesystem::path const file = std::filesystem::path(folder) / "run.json";
-        std::string const text = read_file(file.string());
+        std::string const text = read_state_file(file.string());
         kafka::Diagnostics ignored;
         auto const json = kafka::parse_json(text, ignored.add_text("", text), ignored);
         kafka::Member const* const schema = json ? json->member("schema") : nullptr;

@@ -52,7 +52,7 @@ ScenarioText find_scenario(std::string const& file)
         return {file, read_file(file)};
     } catch (UserError const& error) {
         GalleryScenario const* const found = find_in_gallery(file);
-        if (found != nullptr)
+        if (found != nullptr && error.code == ExitCode::io)
             return {path_of(*found), std::string{found->text}};
         throw;
     }
@@ -80,7 +80,9 @@ kafka::ReadResult read_text(ScenarioText const& scenario, kafka::ReadOptions opt
     options.read_file = [](std::string const& path) -> std::optional<std::string> {
         try {
             return read_file(path);
-        } catch (UserError const&) {
+        } catch (UserError const& error) {
+            if (error.code != ExitCode::io)
+                throw;
             // The reader says so at the place that names the file.
             GalleryScenario const* const found = find_in_gallery(without_dots(path));
             return found == nullptr ? std::nullopt : std::optional{std::string{found->text}};

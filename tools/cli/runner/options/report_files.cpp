@@ -43,7 +43,7 @@ std::vector<ReportFile> read_reports(std::vector<std::string> const& values, boo
         choose("--report", files.back().format, formats);
     }
     for (ReportFile const& file : files)
-        check_writable(file.path);
+        check_output(file.path);
     return files;
 }
 

@@ -20,8 +20,8 @@ struct ReportFile {
 
 void add_reports(Options& options, std::vector<std::string>& reports);
 
-// Call before running anything. Throws a UserError for invalid syntax or an unknown format (64), or
-// for an unwritable file (74). `extra_formats` lists the command's own formats.
+// Call before running anything. Throws a UserError for invalid syntax, an unknown format or an
+// input file (64), or for an unwritable file (74). `extra_formats` lists the command's own formats.
 std::vector<ReportFile> read_reports(std::vector<std::string> const& values, bool quiet,
                                      std::vector<std::string_view> const& extra_formats = {});
 

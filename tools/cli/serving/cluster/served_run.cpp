@@ -68,13 +68,12 @@ ServedRun::ServedRun(Sweep sweep, RunArguments const& arguments, std::uint64_t m
 void ServedRun::point_latest() const
 {
     try {
-        RunFolder::point_latest(output_.root, *scenario(), seed());
+        folder_->mark_latest();
     } catch (UserError const& error) {  // Servers with different seeds compete for the link.
         log_.warn("the run folder", error.file + ": " + error.message);
     }
 }
 
-// Call it after the last input.
 void ServedRun::leave_stage()
 {
     namespace fs = std::filesystem;
@@ -94,6 +93,14 @@ void ServedRun::leave_stage()
             throw io_error(to.string(), "cannot be written", error);
     }
     folder_ = std::move(target);
+}
+
+// Call it after the last input.
+void ServedRun::commit_folder(RunRecord const& record)
+{
+    if (stage_)
+        leave_stage();
+    folder_->commit(record);
     recorder_.move_to(folder_->path());
     sweep_.file = folder_->path() + "/scenario.json";
     point_latest();
@@ -144,8 +151,7 @@ Report ServedRun::finish(RunRecord record, Trace trace)
     bool const needs_replay =
         saves_trace || record.outcome != Outcome::held || !record.result.violations.empty();
     try {
-        if (stage_)
-            leave_stage();
+        commit_folder(record);
         std::optional<Sweep> const replay =
             needs_replay && !interrupted_flag() ? snapshot() : std::nullopt;
         if (replay) {

@@ -56,6 +56,7 @@ private:
     Output reserve_output(std::string const& out) const;
     void point_latest() const;
     void leave_stage();
+    void commit_folder(RunRecord const& record);
     void save_trace(RunRecord& record);
 
     Sweep sweep_;

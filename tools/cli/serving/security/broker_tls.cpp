@@ -163,13 +163,13 @@ SSL_CTX* BrokerTls::context(std::string const& listener) const
 void BrokerTls::write_client_files(std::string const& directory) const
 {
     namespace fs = std::filesystem;
-    std::error_code ignored;  // write_file() reports it.
+    std::error_code ignored;  // write_output() reports it.
     fs::create_directories(directory, ignored);
-    write_file(directory + "/" + tls_ca_file, to_pem(trusted_));
-    write_file(directory + "/" + tls_trust_store_file, to_java_trust_store(trusted_));
+    write_output(directory + "/" + tls_ca_file, to_pem(trusted_));
+    write_output(directory + "/" + tls_trust_store_file, to_java_trust_store(trusted_));
     for (auto const& [name, identity] : clients_) {
         std::string const path = (fs::path{directory} / (name + ".pem")).string();
-        write_file(path, to_pem(identity));
+        write_output(path, to_pem(identity));
         fs::permissions(path, fs::perms::owner_read | fs::perms::owner_write, ignored);
     }
 }

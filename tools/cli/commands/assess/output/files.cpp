@@ -33,10 +33,9 @@ void save_runs(Output& output, std::string const& folder)
         kafka::Scenario named = *run;
         named.name = std::filesystem::path{path}.stem();
         std::string const text = kafka::resolved_json(named);
-        write_file(path, run == result.fixed && text.size() <= max_concise_bytes
-                             ? kafka::concise_json(named)
-                             : text);
-        output.files.try_emplace(run, path);
+        bool const is_concise = run == result.fixed && text.size() <= max_concise_bytes;
+        output.files.try_emplace(
+            run, write_output(path, is_concise ? kafka::concise_json(named) : text));
     };
     auto const save_finding = [&](Finding const& finding, char const* prefix) {
         if (!output.files.contains(finding.example))
@@ -55,7 +54,7 @@ void save_runs(Output& output, std::string const& folder)
         save_finding(finding, "fixed-");
     if (output.patch && output.patch->result) {
         output.patch->file = file_prefix(folder, result.file.name) + "remedies.patch";
-        write_file(output.patch->file, patch_file_text(output));
+        output.patch->file = write_output(output.patch->file, patch_file_text(output));
     }
     if (result.internal_error)
         save(result.internal_error->scenario, "internal-error");

@@ -148,7 +148,7 @@ ExitCode shrink_programs(NamedRun const& run, std::uint64_t seeds, ShrinkArgumen
     Shrunk shrunk = confirmed_result(*best, schedule, choice, arguments.output, trials);
     shrunk.runs += original.live_runs;
     if (!shrunk.file.empty())
-        write_file(shrunk.file, kafka::concise_json(shrunk.after));
+        shrunk.file = write_output(shrunk.file, kafka::concise_json(shrunk.after));
     fmt::print("{}", is_json(arguments.format)
                          ? shrunk_json(shrunk)
                          : shrunk_text(shrunk, Paint{shows_color(arguments.color, stdout)}));
