@@ -13,6 +13,9 @@ std::string longer_than_any_in(std::string_view text, std::size_t min_length);
 // Formats the name as code if Markdown could read it as a link, a tag or a mention.
 std::string in_markdown(std::string const& name);
 
+// Escapes a sentence or a table cell, so that no name in it becomes a link, a tag or a mention.
+std::string markdown_text(std::string const& text);
+
 // Escapes the pipes in a table cell.
 std::string markdown_cell(std::string text);
 

@@ -341,7 +341,7 @@ std::string table_markdown(Table const& table)
     std::vector<Scale> scales;
     for (std::size_t i = 0; i < table.columns.size(); ++i) {
         scales.push_back(scale_of(table, i));
-        titles += fmt::format(" {}{} |", table.columns[i].name,
+        titles += fmt::format(" {}{} |", markdown_text(table.columns[i].name),
                               scales[i].unit.empty() ? "" : ", " + scales[i].unit);
         rules += table.columns[i].is == Is::text ? "---|" : "---:|";
     }

@@ -151,13 +151,17 @@ std::string doctest_text(Shrunk const& shrunk)
     flow(comment, 0, 0, scenario.description);
     for (std::size_t at = 0; at < comment.size(); at = comment.find('\n', at) + 1)
         comment.insert(at, "// ");
+    std::string const json = kafka::concise_json(scenario);
+    std::string delimiter = "json";
+    for (int number = 2; json.contains(")" + delimiter + "\""); ++number)
+        delimiter = fmt::format("json{}", number);
     return fmt::format(
         R"cpp({comment}#include <doctest/doctest.h>
 #include <odradek/odradek.h>
 
-TEST_CASE("{promise}")
+TEST_CASE({promise:?})
 {{
-    auto const scenario = odradek::Scenario::from_text(R"json({json})json", "{name}.json");
+    auto const scenario = odradek::Scenario::from_text(R"{tag}({json}){tag}", "{name}.json");
 
     odradek::Run const run = scenario.run();
 
@@ -165,8 +169,8 @@ TEST_CASE("{promise}")
 }}
 )cpp",
         fmt::arg("comment", comment), fmt::arg("name", scenario.name),
-        fmt::arg("promise", promise_in_words(scenario, shrunk.breach)),
-        fmt::arg("json", kafka::concise_json(scenario)));
+        fmt::arg("promise", promise_in_words(scenario, shrunk.breach)), fmt::arg("json", json),
+        fmt::arg("tag", delimiter));
 }
 
 }  // namespace odradek::cli

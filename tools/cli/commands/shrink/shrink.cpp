@@ -21,15 +21,16 @@
 #include "tools/cli/commands/shrink/programs/shrink_programs.h"
 #include "tools/cli/commands/shrink/report.h"
 #include "tools/cli/commands/shrink/shrinking.h"
+#include "tools/cli/commands/shrink/target.h"
 #include "tools/cli/commands/shrink/words.h"
 #include "tools/cli/host/jobs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/values.h"
-#include "tools/cli/commands/shrink/target.h"
 #include "tools/cli/runner/loading/exhibits.h"
 #include "tools/cli/runner/loading/named_run.h"
+#include "tools/cli/runner/loading/scenario_name.h"
 #include "tools/cli/runner/options/verb.h"
 #include "tools/cli/runner/runs/entry_points.h"
 
@@ -206,8 +207,8 @@ void drop_unused_ids(Scenario& scenario)
 void give_words(Scenario& scenario, ShrinkTarget const& breach, Beginning const& start,
                 std::string const& file)
 {
-    scenario.name =
-        file.empty() ? name_of(scenario, breach) : std::filesystem::path(file).stem().string();
+    scenario.name = file.empty() ? name_of(scenario, breach)
+                                 : scenario_name_from(std::filesystem::path(file).stem().string());
     scenario.description =
         fmt::format("{} Found by {} with seed {}.", story_in_words(scenario, breach),
                     start.run.scenario->name, start.run.seed);

@@ -15,6 +15,7 @@
 #include "model/base/catalog/vocabulary.h"
 #include "model/base/switches/switches.h"
 #include "model/cluster/cluster.h"
+#include "tools/cli/runner/loading/scenario_name.h"
 
 namespace odradek::cli {
 
@@ -115,14 +116,7 @@ std::string name_of(Scenario const& scenario, ShrinkTarget const& breach)
     std::string name = breach.is_internal_error() ? "broken"
                        : is_anomaly(breach)             ? breach.name
                                                         : breach.name + " broken";
-    name += after_steps(scenario);
-    std::string result;
-    for (char const c : name)
-        if (c == '-' || (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'))
-            result += c;
-        else if (!result.ends_with('-'))
-            result += '-';
-    return result;
+    return scenario_name_from(name + after_steps(scenario));
 }
 
 std::string promise_in_words(Scenario const& scenario, ShrinkTarget const& breach)

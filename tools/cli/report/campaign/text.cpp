@@ -317,11 +317,11 @@ std::string campaign_markdown(CampaignResult const& result)
         text += fmt::format(
             "| {} | {} | {} |\n", markdown_cell(in_markdown(title_of(variant))),
             seeds_text(variant).substr(5),
-            markdown_cell(outcomes_text(result.of_part(part), result.planned[part], Paint{})));
+            markdown_text(outcomes_text(result.of_part(part), result.planned[part], Paint{})));
     }
     if (Table const table = campaign_table(result); !table.rows.empty())
-        text += fmt::format("\n{}{}{}", table.title, table.title.empty() ? "" : "\n\n",
-                            table_markdown(table));
+        text += fmt::format("\n{}{}{}", markdown_text(table.title),
+                            table.title.empty() ? "" : "\n\n", table_markdown(table));
     std::string const more =
         (campaign.has_programs()
              ? test_failures(result, false, Paint{}) + test_coverage(result, false)

@@ -8,6 +8,7 @@
 
 #include "sim/trace/one_line.h"
 #include "tools/cli/commands/assess/output/sentences.h"
+#include "tools/cli/output/markdown.h"
 #include "tools/cli/output/screen.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/runs/entry_points.h"
@@ -114,13 +115,12 @@ std::string confirmation_text(Output const& output)
     return text;
 }
 
-std::string confirmation_markdown(Output const& output,
-                                  std::string (*escape)(std::string const& text))
+std::string confirmation_markdown(Output const& output)
 {
     std::string text;
     for (auto const& [lead, real] : confirmation_lines(output))
         text += real.command.empty()
-                    ? fmt::format("\n{} {}.\n", lead, escape(real.reason))
+                    ? fmt::format("\n{} {}.\n", lead, markdown_text(real.reason))
                     : fmt::format("\n{}\n\n    {}\n", lead, sim::one_line(real.command));
     return text;
 }

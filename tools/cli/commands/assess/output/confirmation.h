@@ -33,8 +33,7 @@ void add_confirmation(Output& output,
                       std::function<void(RunScenario const&, std::string)> const& save);
 
 std::string confirmation_text(Output const& output);
-std::string confirmation_markdown(Output const& output,
-                                  std::string (*escape)(std::string const& text));
+std::string confirmation_markdown(Output const& output);
 nlohmann::ordered_json confirmation_json(Output const& output);
 
 }  // namespace odradek::cli::assess

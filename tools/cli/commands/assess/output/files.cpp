@@ -1,6 +1,7 @@
 // The scenario files that repeat the runs of an assessment, and its HTML report.
 #include <algorithm>
 #include <filesystem>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -12,6 +13,7 @@
 #include "tools/cli/commands/assess/output/sentences.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/report/written_reports.h"
+#include "tools/cli/runner/loading/scenario_name.h"
 
 namespace odradek::cli::assess {
 
@@ -24,14 +26,15 @@ std::string file_prefix(std::string const& folder, std::string const& scenario)
 void save_runs(Output& output, std::string const& folder)
 {
     Assessment const& result = output.result;
-    std::map<std::string, int> uses;
-    auto const save = [&](RunScenario const& run, std::string name) {
+    std::set<std::string> names;
+    auto const save = [&](RunScenario const& run, std::string const& suffix) {
         constexpr std::size_t max_concise_bytes = 30'000;  // concise_json() takes quadratic time.
-        if (int const number = ++uses[name]; number > 1)
-            name += fmt::format("-{}", number);
-        std::string const path = file_prefix(folder, result.file.name) + name + ".json";
+        std::string const stem = scenario_name_from(file_prefix("", result.file.name) + suffix);
         kafka::Scenario named = *run;
-        named.name = std::filesystem::path{path}.stem();
+        named.name = stem;
+        for (int number = 2; !names.insert(named.name).second; ++number)
+            named.name = fmt::format("{}-{}", stem, number);
+        std::string const path = std::filesystem::path{folder} / (named.name + ".json");
         std::string const text = kafka::resolved_json(named);
         bool const is_concise = run == result.fixed && text.size() <= max_concise_bytes;
         output.files.try_emplace(

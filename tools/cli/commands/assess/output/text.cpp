@@ -9,6 +9,7 @@
 #include "tools/cli/commands/assess/output/origins.h"
 #include "tools/cli/commands/assess/output/sentences.h"
 #include "tools/cli/output/counted.h"
+#include "tools/cli/output/markdown.h"
 #include "tools/cli/output/paragraph.h"
 #include "tools/cli/output/screen.h"
 #include "tools/cli/output/values.h"
@@ -135,20 +136,6 @@ std::string repeat_line(Output const& output)
                                       output.run_options);
 }
 
-// No name in the text can become a link, a tag or a mention.
-std::string markdown_text(std::string const& text)
-{
-    std::string escaped;
-    for (char const c : sim::one_line(text)) {
-        if (std::string_view{"\\`*_[]<>|&~#$!"}.find(c) != std::string_view::npos)
-            escaped += '\\';
-        escaped += c;
-        if (c == '@' || escaped.ends_with(":/") || escaped.ends_with("www"))
-            escaped += "<!-- -->";
-    }
-    return escaped;
-}
-
 }  // namespace
 
 std::string assessment_text(Output const& output, bool verbose, Paint const& paint)
@@ -203,8 +190,9 @@ std::string assessment_text(Output const& output, bool verbose, Paint const& pai
 std::string assessment_markdown(Output const& output)
 {
     Assessment const& result = output.result;
-    std::string text = fmt::format("### {}: {}\n\n{}.\n\n", verdict_word(result),
-                                   markdown_text(heading(result)), verdict_sentence(result));
+    std::string text =
+        fmt::format("### {}: {}\n\n{}.\n\n", verdict_word(result), markdown_text(heading(result)),
+                    markdown_text(verdict_sentence(result)));
     for (std::string const& line : symptom_lines(result))
         text += markdown_text(line) + "\n\n";
     text += "| failure | result |";
@@ -242,7 +230,7 @@ std::string assessment_markdown(Output const& output)
     for (auto const& notes : {risk_notes(output), assumption_notes(output), scope_notes(result)})
         for (std::string const& note : notes)
             text += "- " + markdown_text(note) + "\n";
-    return text + confirmation_markdown(output, markdown_text);
+    return text + confirmation_markdown(output);
 }
 
 }  // namespace odradek::cli::assess

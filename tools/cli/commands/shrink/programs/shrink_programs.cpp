@@ -19,6 +19,7 @@
 #include "tools/cli/output/values.h"
 #include "tools/cli/programs/program_choice.h"
 #include "tools/cli/programs/services/service_setup.h"
+#include "tools/cli/runner/loading/scenario_name.h"
 
 namespace odradek::cli {
 
@@ -87,8 +88,8 @@ Shrunk confirmed_result(ProgramTrial const& best, FaultSchedule const& schedule,
 {
     Shrunk shrunk{with_all_faults(schedule), best.scenario, {*best.violation}, 0, file};
     kafka::Scenario& after = shrunk.after;
-    after.name =
-        file.empty() ? name_of(after, shrunk.breach) : std::filesystem::path(file).stem().string();
+    after.name = file.empty() ? name_of(after, shrunk.breach)
+                              : scenario_name_from(std::filesystem::path(file).stem().string());
     after.description =
         fmt::format("Reproduces {}. Reduced from {} with seed {}.", shrunk.breach.name,
                     shrunk.before.name, *shrunk.before.run.seed);

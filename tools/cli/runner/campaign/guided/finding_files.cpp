@@ -13,6 +13,7 @@
 #include "model/scenario/reader.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/host/whole_file.h"
+#include "tools/cli/runner/loading/scenario_name.h"
 
 namespace odradek::cli {
 
@@ -47,14 +48,8 @@ std::string save_new_file(fs::path const& folder, std::string const& name, std::
 std::string finding_name(kafka::Scenario const& searched, std::uint64_t seed, std::uint64_t run)
 {
     constexpr std::size_t max_length = 100;
-    std::string name;  // Only lowercase letters, digits and hyphens are valid.
-    for (unsigned char const c :
-         (searched.name + "-" + searched.variant).substr(0, max_length) + "-")
-        if (std::isalnum(c) != 0)
-            name += static_cast<char>(std::tolower(c));
-        else if (!name.ends_with('-'))
-            name += '-';
-    return fmt::format("{}seed{}-run{}", name, seed, run);
+    std::string const title = (searched.name + "-" + searched.variant).substr(0, max_length);
+    return fmt::format("{}-seed{}-run{}", scenario_name_from(title), seed, run);
 }
 
 std::shared_ptr<kafka::Scenario const> read_finding(std::string const& text)
