@@ -10,7 +10,6 @@
 
 #include "model/scenario/json.h"
 #include "tools/cli/commands/assess/output/output.h"
-#include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/importer/import.h"
@@ -291,7 +290,7 @@ ExitCode assess_command(AssessArguments const& arguments)
     print_assessment(output, arguments, std::move(reports), color);
     if (failure)
         std::rethrow_exception(failure);
-    return interrupted_flag() ? ExitCode::interrupted : result.exit_code();
+    return result.exit_code();
 }
 
 void assess_options(Options& options, AssessArguments& a)

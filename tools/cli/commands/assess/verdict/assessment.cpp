@@ -5,6 +5,7 @@
 
 #include "tools/cli/commands/assess/verdict/precautions.h"
 #include "tools/cli/commands/assess/verdict/remedies.h"
+#include "tools/cli/host/signals.h"
 
 namespace odradek::cli::assess {
 
@@ -158,6 +159,8 @@ std::vector<std::string> Assessment::open_doubts() const
 
 ExitCode Assessment::exit_code() const
 {
+    if (interrupted_flag())
+        return ExitCode::interrupted;
     if (lacks_headroom() ||
         std::ranges::any_of(findings, [&](Finding const& finding) { return fails(finding); }))
         return ExitCode::violated;
