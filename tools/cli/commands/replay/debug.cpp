@@ -1,12 +1,15 @@
 // `odradek debug RUN`: reads commands, from somebody who types or from a script, and prints what
 // tools/cli/commands/replay/debug_session.h answers.
+#include <cerrno>
 #include <cstdio>
 #include <fstream>
 #include <iostream>
 #include <optional>
 #include <string>
+#include <thread>
 
 #include <fmt/format.h>
+#include <poll.h>
 #include <unistd.h>
 
 #include "sim/ensure.h"
@@ -76,6 +79,18 @@ ExitCode follow(DebugSession& session, std::istream& script, std::string const& 
 
 }  // namespace
 
+// A request can take hours, during which nothing else would notice that the client was killed.
+static void exit_when_output_closes()
+{
+    std::thread([] {
+        pollfd output{.fd = STDOUT_FILENO, .events = 0, .revents = 0};  // Waits only for an error.
+        while (poll(&output, 1, -1) < 0)
+            if (errno != EINTR)
+                return;
+        _exit(number(ExitCode::io, ExitCodeStyle::plain));
+    }).detach();
+}
+
 static ExitCode debug(DebugArguments const& arguments)
 {
     if (arguments.json_lines) {
@@ -83,6 +98,7 @@ static ExitCode debug(DebugArguments const& arguments)
             !arguments.seed.empty() || !arguments.variant.empty() || !arguments.break_at.empty())
             throw usage_error("--json-lines takes no run and no other option",
                               "each request on stdin names its scenario");
+        exit_when_output_closes();
         serve_json_lines(std::cin, std::cout);
         return ExitCode::held;
     }
