@@ -38,6 +38,7 @@ PYTEST = {
     "context manager": VIOLATION,
     "cluster outlives other fixtures": None,
     "private keys are removed": None,
+    "forgotten finish": ['"impossible" is violated; call finish()'],
     "scenario result": None,
     "program search": None,
     "passing.odradek.json": None,

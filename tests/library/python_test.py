@@ -1,12 +1,14 @@
 """Tests the Python package's Simulation from its sources, and the Python code of its guide."""
 
 import dataclasses
-import gc
 import json
 import os
 import re
+import signal
+import subprocess
 import sys
 import tempfile
+import time
 import unittest
 from datetime import timedelta
 from pathlib import Path
@@ -36,6 +38,63 @@ class InFolder(unittest.TestCase):
         os.chdir(folder.name)
 
 
+def start_script(code):
+    """Starts Python with the package and SHOP."""
+    prelude = f"import sys; sys.path[:0] = {sys.path}; from odradek import *; SHOP = {SHOP}\n"
+    return subprocess.Popen([sys.executable, "-c", prelude + code], stdout=subprocess.PIPE,
+                            stderr=subprocess.PIPE, text=True)
+
+
+class EndOfProcess(InFolder):
+    def test_a_property_without_finish_fails_the_process(self):
+        never = {"never": [{"name": "p", "when": {"event": "TopicCreated"}}]}
+        allowed = {**never, "allow": [{"violation": "p", "because": "it is the subject"}]}
+        for expect, call, problem in [
+            ({}, "always('p', lambda view: view.now < 1)", "violated"),
+            ({}, "at_end('p', lambda view: True)", "unchecked"),
+            (never, "run_for(1)", "violated"),
+            (allowed, "run_for(1)", None),
+            ({}, "always('p', lambda view: True)", None),
+        ]:
+            for end in ("pass", "del cluster", "cluster.finish()"):
+                with self.subTest(call, end=end), start_script(
+                        f"cluster = Simulation({{**SHOP, 'expect': {expect}}})\n"
+                        f"cluster.{call}; cluster.run_for(5); {end}; print('end')") as script:
+                    output, errors = script.communicate()
+                    fails = problem is not None and "finish" not in end
+                    self.assertEqual((script.returncode, output), (int(fails), "end\n"), errors)
+                    self.assertEqual(f'the property "p" is {problem}; call finish()' in errors,
+                                     fails)
+
+    def test_the_program_ends_with_python(self):
+        for how in (signal.SIGTERM, signal.SIGKILL):
+            with self.subTest(how), start_script(
+                    "cluster = Simulation(SHOP, settings={'/run/duration': '500h',"
+                    "                                     '/run/maxEvents': 2_000_000_000})\n"
+                    "pid = cluster._session._process.pid\n"
+                    "cluster.always('p', lambda view: view.has_topic('orders') and"
+                    "               print(pid, flush=True) or True)\n"
+                    "cluster.run_for('500h')") as script:
+                program = int(script.stdout.readline())
+                time.sleep(0.2)  # The property has returned, so the program reads no input.
+                script.send_signal(how)
+                try:
+                    script.communicate(timeout=10)  # The program keeps the script's stderr open.
+                except subprocess.TimeoutExpired:
+                    os.kill(program, signal.SIGKILL)
+                    self.fail("the program is still running")
+
+
+class Plugins(InFolder):
+    def test_only_the_calling_code_loads_one(self):
+        scenario = {**SHOP, "storage": {"backend": "plugin:./absent.so"}}
+        with self.assertRaisesRegex(odradek.SimulationError, "if you trust it, set the backend"):
+            Simulation(scenario, directory="data")
+        with self.assertRaisesRegex(odradek.SimulationError, "absent.so: does not exist"):
+            Simulation(scenario, backend="plugin:./absent.so", directory="data")
+        self.assertTrue(Simulation(scenario, backend="memory").finish())
+
+
 class Guide(InFolder):
     def test_its_tests_pass_and_the_shrunk_scenario_opens_in_debug(self):
         Path("shop.json").write_text(json.dumps(SHOP))
@@ -47,9 +106,9 @@ class Guide(InFolder):
             test()
         cluster = Simulation("one-rack.json")
         cluster.always("racks", names["spans_two_racks"])
-        time = cluster.finish().data["violations"][0]["timeNs"]
+        time_ns = cluster.finish().data["violations"][0]["timeNs"]
         shown = launcher.odradek("debug", "one-rack.json", code=0,
-                                 input=f"run {time}ns\nshow orders-0\n").stdout
+                                 input=f"run {time_ns}ns\nshow orders-0\n").stdout
         self.assertRegex(shown, r"ISR\s+\[\d?\]")
 
     def test_its_steps_apply(self):
@@ -134,11 +193,6 @@ class Simulations(InFolder):
                 cluster.always("full", asserts)
                 cluster.run_for("5s")
                 cluster.apply(CRASH)
-
-    def test_a_violation_without_finish_is_a_warning(self):
-        with self.assertWarnsRegex(UserWarning, "never"):
-            Simulation(SHOP).always("never", lambda view: False)
-            gc.collect()
 
     def test_mistakes_are_named_and_leave_the_simulation_usable(self):
         cluster = Simulation(SHOP)

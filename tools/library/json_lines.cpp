@@ -21,7 +21,7 @@ namespace {
 
 using nlohmann::json;
 
-constexpr int json_lines_version = 1;
+constexpr int json_lines_version = 2;
 
 json run_json(Run const& run)
 {
@@ -168,7 +168,13 @@ json LineServer::call_client(json const& message)
         json request = json::parse(line, nullptr, false);
         if (request.is_object() && request.value("op", json()) == "return")
             return request;
-        send(respond(request));
+        json response = respond(request);
+        if (request.is_object() && request.value("op", json()) != "view")
+            if (json const number = request.value("simulation", json());
+                number.is_number_unsigned() && simulations_.contains(number))
+                response["unreported"] =
+                    LibraryAccess::state(*simulations_.at(number)).unreported();
+        send(response);
     }
     throw EndOfInput{};
 }
@@ -195,7 +201,7 @@ json LineServer::respond(json const& request)
 
 json LineServer::add(Simulation simulation)
 {
-    LibraryAccess::state(simulation).omit_unfinished_warning();  // The client warns.
+    LibraryAccess::state(simulation).leave_unreported_to_client();
     std::uint64_t const seed = simulation.seed();
     simulations_[++last_simulation_] = std::make_shared<Simulation>(std::move(simulation));
     return {{"simulation", last_simulation_}, {"seed", seed}};

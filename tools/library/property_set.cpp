@@ -171,4 +171,13 @@ std::vector<std::string> PropertySet::violated_names() const
     return names;
 }
 
+std::vector<std::string> PropertySet::final_names() const
+{
+    std::vector<std::string> names;
+    for (Entry const& entry : entries_)
+        if (entry.kind == Kind::at_end)
+            names.push_back(entry.name);
+    return names;
+}
+
 }  // namespace odradek

@@ -32,6 +32,7 @@ public:
     // Adds the violations that the result lacks, and a notice for each unchecked property.
     void report(kafka::Cluster const& cluster, kafka::RunResult& result) const;
     std::vector<std::string> violated_names() const;
+    std::vector<std::string> final_names() const;  // The properties of the final state.
 
 private:
     struct Entry {

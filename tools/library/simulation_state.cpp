@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <cstdlib>
 #include <exception>
+#include <iostream>
 #include <set>
 #include <span>
 #include <utility>
@@ -24,6 +26,17 @@ void require_not_negative(sim::Duration duration, std::string_view call)
 {
     if (duration.ns < 0)
         throw SimulationError(fmt::format("{}: the duration is negative", call));
+}
+
+// A destructor cannot fail a test in every framework, but the exit code fails the program.
+void fail_at_exit()
+{
+    [[maybe_unused]] static int const registered = std::atexit([] {
+        std::cout.flush();
+        std::fputs("odradek: the exit code is 1, because finish() was not called\n", stderr);
+        std::fflush(nullptr);
+        std::_Exit(EXIT_FAILURE);
+    });
 }
 
 }  // namespace
@@ -58,11 +71,35 @@ Simulation::State::State(State const& other)
 
 Simulation::State::~State()
 {
-    if (!run_ && warns_if_unfinished_ && std::uncaught_exceptions() == 0)
-        for (std::string const& name : properties_.violated_names())
-            std::fprintf(stderr,
-                         "odradek: the property \"%s\" is violated, but finish() was not called\n",
-                         name.c_str());
+    // An exception already fails the test.
+    if (!fails_if_unreported_ || std::uncaught_exceptions() != 0)
+        return;
+    if (std::string const message = unreported(); !message.empty()) {
+        std::fprintf(stderr, "odradek: %s\n", message.c_str());
+        fail_at_exit();
+    }
+}
+
+std::string Simulation::State::unreported() const
+{
+    if (run_)
+        return {};
+    std::vector<std::string> violated = properties_.violated_names();
+    kafka::Expect const& expect = cluster_.scenario().expect;
+    for (kafka::check::Violation const& violation : cluster_.violations())
+        if (violation.is_property && !std::ranges::contains(violated, violation.name) &&
+            !std::ranges::contains(expect.allow, violation.name, &kafka::Allow::violation) &&
+            !std::ranges::contains(expect.require, violation.name, &kafka::Require::violation))
+            violated.push_back(violation.name);
+    std::string text;
+    for (std::string const& name : violated)
+        text += fmt::format("the property {:?} is violated; ", name);
+    for (std::string const& name : properties_.final_names())
+        text += fmt::format("the property {:?} is unchecked; ", name);
+    if (text.empty())
+        return text;
+    return fmt::format("{}call finish() on the simulation of {} with seed {}, and check its result",
+                       text, cluster_.scenario().name, cluster_.seed());
 }
 
 void Simulation::State::listen()

@@ -35,7 +35,9 @@ public:
     std::vector<std::string> apply(std::string_view json);
     Run const& finish();
     void require_copyable() const;
-    void omit_unfinished_warning() { warns_if_unfinished_ = false; }
+    // Describes the violated and unchecked properties that no finish() has reported, or is empty.
+    std::string unreported() const;
+    void leave_unreported_to_client() { fails_if_unreported_ = false; }
 
     View const& view() const { return view_; }
     kafka::Cluster const& cluster() const { return cluster_; }
@@ -54,7 +56,7 @@ private:
     void close_storage();
 
     Mode mode_;
-    bool warns_if_unfinished_{mode_ == Mode::test};
+    bool fails_if_unreported_{mode_ == Mode::test};
     std::string repeat_;
     std::unique_ptr<sim::Storage> storage_;
     kafka::Cluster cluster_;

@@ -32,6 +32,10 @@ def test_faults_and_waits(kafka_cluster):
     kafka_cluster.check()
 
 
+def test_forgotten_finish():
+    odradek.Simulation("first-failure").always("impossible", lambda view: False)
+
+
 @options("lossy.json")
 def test_violation(kafka_cluster):
     kafka_cluster.wait_step_fired("lost")

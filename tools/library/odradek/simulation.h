@@ -54,7 +54,8 @@ public:
                         Backend const& backend = {});
     Simulation(Simulation&& other) noexcept;
     Simulation& operator=(Simulation&& other) noexcept;
-    // Warns on stderr if a property is violated and finish() was never called.
+    // Without finish(), a violated property or one of at_end() is named on stderr, and the process
+    // later exits with 1.
     ~Simulation();
 
     // The property must be true from now until the end of the run. It is evaluated now, and after

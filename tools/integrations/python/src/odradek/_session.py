@@ -12,9 +12,10 @@ import threading
 from collections.abc import Callable
 from typing import Any
 
+from . import _unreported
 from ._program import REMEDY, Failure, OdradekError, find_program
 
-_VERSION = 1
+_VERSION = 2
 
 Message = dict[str, Any]
 
@@ -108,6 +109,8 @@ class Session:
             except BaseException:
                 self.close()  # The next response would belong to this request.
                 raise
+        if "unreported" in response:
+            _unreported.update((self, message["simulation"]), response["unreported"])
         if "error" in response:
             raise _ERRORS.get(response["error"], SimulationError)(response["message"])
         return response["result"]

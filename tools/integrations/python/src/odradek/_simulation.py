@@ -3,7 +3,6 @@
 import itertools
 import json
 import os
-import warnings
 import weakref
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -11,6 +10,7 @@ from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
+from . import _unreported
 from ._program import Failure, StrPath
 from ._scenario import Run, _read_run
 from ._session import (Message, PropertyError, Session, SimulationError, TopicPending,
@@ -113,17 +113,12 @@ def _evaluate(function: Property, view: View) -> bool:
     return holds
 
 
-def _warn_of_unfinished(names: list[str]) -> None:
-    if names:
-        warnings.warn(f"finish() was not called, so the properties {names} were violated without "
-                      "failing the test", stacklevel=1)
-
-
 class Simulation:
     """A cluster in virtual time. Its clock starts at 0, before the servers are up.
 
     `scenario` is a file, the name of a built-in example, or a dict. As a context manager, it calls
     `finish().check()` unless the block has called `finish()` or raised an exception.
+    Without `finish()`, a violated or unchecked property fails the pytest test, or the process.
     """
 
     def __init__(self, scenario: ScenarioSource, seed: int | None = None, *,
@@ -145,12 +140,11 @@ class Simulation:
             {"op": "view", "simulation": number, "method": method, "arguments": arguments}))
         self._session = session
         self._number = number
-        self._properties: dict[int, tuple[str, Property]] = {}
-        self._unreported: list[str] = []  # Violated properties, until finish() reports them.
+        self._properties: dict[int, Property] = {}
         self._is_finished = False
         # The view can outlive the simulation.
         weakref.finalize(self.view, session.unused.append, number)
-        weakref.finalize(self, _warn_of_unfinished, self._unreported)
+        _unreported.update((session, number), "")
 
     @classmethod
     def _attached(cls, session: Session, opened: Message) -> Simulation:
@@ -163,7 +157,7 @@ class Simulation:
         errors: list[BaseException] = []
 
         def on_call(call: Message) -> Message:
-            name, function = self._properties[call["property"]]
+            function = self._properties[call["property"]]
             try:
                 holds = _evaluate(function, self.view)
             except TopicPending as error:
@@ -171,8 +165,6 @@ class Simulation:
             except BaseException as error:
                 errors.append(error)
                 return _describe(error)
-            if name and not holds:
-                self._unreported.append(name)
             return {"value": holds}
 
         try:
@@ -187,7 +179,7 @@ class Simulation:
             raise TypeError(f"a property needs a name and a function of the view, not {name!r} "
                             f"and {function!r}")
         number = next(_property_numbers)
-        self._properties[number] = name, function
+        self._properties[number] = function
         return number
 
     def always(self, name: str, property: Property) -> None:
@@ -237,7 +229,6 @@ class Simulation:
         __tracebackhide__ = True
         run = _simulation_run(self._command("finish"))
         self._is_finished = True
-        self._unreported.clear()
         return run
 
     def save(self, path: StrPath) -> None:
@@ -252,7 +243,7 @@ class Simulation:
         __tracebackhide__ = True
         if error_type is None and not self._is_finished:
             self.finish().check()
-        self._unreported.clear()
+        _unreported.forget((self._session, self._number))
 
 
 def find_counterexample(scenario: ScenarioSource, seeds: int | range,
@@ -283,7 +274,7 @@ def find_counterexample(scenario: ScenarioSource, seeds: int | range,
             last_error.append(error)
             return _describe(error)
         finally:
-            simulation._unreported.clear()
+            _unreported.forget((session, call["test"]))
         return {}
 
     try:

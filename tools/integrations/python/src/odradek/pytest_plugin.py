@@ -9,9 +9,11 @@ import pytest
 
 import odradek
 
+from . import _unreported
 from ._program import Failure, OdradekError, output_directory
 
 _CLUSTER: pytest.StashKey[odradek.Cluster] = pytest.StashKey()
+_EARLIER_SIMULATIONS: pytest.StashKey[set[_unreported.Key]] = pytest.StashKey()
 _VERDICT_FAILED: pytest.StashKey[bool] = pytest.StashKey()
 
 
@@ -57,11 +59,20 @@ def _check_clusters(item: pytest.Item, failed: bool) -> str:
     return "\n".join(filter(None, (one._after_test(failed) for one in clusters)))
 
 
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_setup(item: pytest.Item) -> Generator[None, Any]:
+    """A fixture can still finish its simulation, so that one is checked when the process exits."""
+    yield
+    item.stash[_EARLIER_SIMULATIONS] = _unreported.known()
+
+
 @pytest.hookimpl(trylast=True)
 def pytest_runtest_call(item: pytest.Item) -> None:
     """Runs after a test that raised nothing. Other fixtures still need the cluster to tear down."""
     if message := _check_clusters(item, failed=False):
         item.stash[_VERDICT_FAILED] = True
+        pytest.fail(message, pytrace=False)
+    if message := _unreported.take(item.stash[_EARLIER_SIMULATIONS]):
         pytest.fail(message, pytrace=False)
 
 
@@ -69,6 +80,8 @@ def pytest_runtest_call(item: pytest.Item) -> None:
 def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any]:
     """Adds the verdict and the report to a test that failed by itself."""
     report = (yield).get_result()
+    if report.when == "call":  # The test has failed or was skipped, if it left any.
+        _unreported.take(item.stash.get(_EARLIER_SIMULATIONS, set()))
     already_shown = item.stash.get(_VERDICT_FAILED, False)
     item.stash[_VERDICT_FAILED] = False
     failed = report.failed or hasattr(report, "wasxfail")
