@@ -19,6 +19,21 @@ from harness import HERE, PROGRAM, ROOT, main
 RECIPES = os.path.join(ROOT, "tools", "recipes")
 SWEEP = [os.path.join(HERE, "lossy.json"), "--seeds", "1..12", "--keep-going"]
 
+# Runs the job at once. Like sbatch, it passes on the caller's variables.
+SBATCH = """\
+#!/bin/sh
+for word; do
+  case $word in
+    --array=1-*) tasks=${word#*1-} ;;
+    --output=*) log=${word#*=} ;;
+    [!-]*) break ;;
+  esac
+  shift
+done
+export SLURM_JOB_ID=8
+[ -n "$tasks" ] || exec "$@" 2>"$log"
+for task in $(seq "$tasks"); do SLURM_ARRAY_TASK_ID=$task "$@" >&2; done
+"""
 SLURM = """\
 ClusterName=odradek
 SlurmctldHost={host}(127.0.0.1)
@@ -101,6 +116,20 @@ class Recipes(unittest.TestCase):
         self.assertNotIn("PASS", done.stdout)
         done = self.run_here(recipe, "2", "out", *SWEEP)
         self.is_that_of_one_machine(done, "out/all")
+
+    def test_slurm_submits_its_jobs_from_inside_an_allocation(self):
+        os.mkdir(self.path("bin"))
+        with open(self.path("bin", "sbatch"), "w", encoding="utf-8") as file:
+            file.write(SBATCH)
+        os.chmod(self.path("bin", "sbatch"), 0o755)
+        self.environment["PATH"] = self.path("bin") + ":" + self.environment["PATH"]
+        recipe = os.path.join(RECIPES, "slurm.sh")
+        for variables in ({"SLURM_JOB_ID": "7"}, {"SLURM_JOB_ID": "7", "SLURM_ARRAY_TASK_ID": "1"}):
+            older = self.run_here(recipe, "2", "out", os.path.join(HERE, "quiet.json"))
+            self.assertEqual(older.returncode, 0, older.stderr)
+            done = self.run_here(recipe, "2", "out", *SWEEP, **variables)
+            self.assertEqual(done.returncode, 1, done.stderr)
+            self.assertIn("lost-write", done.stdout)
 
     @unittest.skipUnless(os.geteuid() == 0 and shutil.which("slurmctld", path="/usr/sbin:/sbin"),
                          "Slurm is not installed, or nobody may start it")

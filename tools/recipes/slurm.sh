@@ -12,11 +12,14 @@
 set -eu
 
 odradek=${ODRADEK:-odradek}
+# The jobs run this script too. Slurm's variables cannot tell them from a caller in an allocation.
+role=submit
+case $1 in --as-shard | --as-merge) role=${1#--as-} && shift ;; esac
 shards=$1
 out=$2
 shift 2
 
-if [ -n "${SLURM_ARRAY_TASK_ID:-}" ]; then
+if [ "$role" = shard ]; then
   for _ in 1 2 3; do
     code=0
     "$odradek" sweep "$@" --quiet --replace --jobs "${SLURM_CPUS_PER_TASK:-1}" \
@@ -25,7 +28,7 @@ if [ -n "${SLURM_ARRAY_TASK_ID:-}" ]; then
   done
   # What it finds is a result, not a failure of the task.
   case $code in [0-3] | 70) ;; *) exit "$code" ;; esac
-elif [ -n "${SLURM_JOB_ID:-}" ]; then
+elif [ "$role" = merge ]; then
   set --
   for shard in $(seq "$shards"); do
     set -- "$@" "$out/$shard"
@@ -35,10 +38,11 @@ else
   # What is to be run is written down first: results of another sweep are refused in the end.
   "$odradek" sweep "$@" --replace --plan --out "$out/all" >/dev/null
   rm -f "$out/result.txt" "$out/merge.log"
-  tasks=$(sbatch --parsable --array="1-$shards" --output="$out/%a.log" "$0" "$shards" "$out" "$@")
+  tasks=$(sbatch --parsable --array="1-$shards" --output="$out/%a.log" \
+    "$0" --as-shard "$shards" "$out" "$@")
   code=0
-  sbatch --wait --dependency="afterany:$tasks" --output="$out/merge.log" "$0" "$shards" "$out" \
-    >/dev/null || code=$?
+  sbatch --wait --dependency="afterany:$tasks" --output="$out/merge.log" \
+    "$0" --as-merge "$shards" "$out" >/dev/null || code=$?
   cat "$out/merge.log" >&2 || code=74
   cat "$out/result.txt" || code=74
   exit "$code"
