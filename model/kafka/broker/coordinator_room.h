@@ -11,6 +11,7 @@
 #include "model/base/switches/hits.h"
 #include "model/kafka/broker/broker.h"
 #include "model/kafka/broker/image_leaders.h"
+#include "model/kafka/coordinator/legacy_coordinator.h"
 
 namespace odradek::kafka {
 
@@ -28,7 +29,7 @@ public:
              env,
              out},
           broker_(broker),
-          acks_(coordinator.kind().acks),
+          kind_(coordinator.kind()),
           guard_(guard),
           // The transaction coordinator's appends wake delayed fetches through ReplicaManager's
           // action queue, which only request threads run. Other coordinators bypass that queue.
@@ -43,9 +44,10 @@ public:
     {
         if (broker_.life_ == Life::unregistered)
             record_hit("leadership-awaits-registration", {partition});
-        return broker_.replicas_.append_internal(at.env, partition, std::move(batch), acks_,
-                                                 timeout, ticket, ImageLeaders(at.image), at.out,
-                                                 guard_, defers_wake_);
+        std::int16_t const acks = required_acks(kind_, at, *batch);
+        return broker_.replicas_.append_internal(at.env, partition, std::move(batch), acks, timeout,
+                                                 ticket, ImageLeaders(at.image), at.out, guard_,
+                                                 defers_wake_);
     }
     std::vector<BatchRef> read(TopicPartition id) const override
     {
@@ -93,7 +95,7 @@ private:
     Log const* log_of(TopicPartition id) const { return broker_.replicas_.partitions().log(id); }
 
     Broker& broker_;
-    std::int16_t acks_;
+    Coordinator::Kind const& kind_;
     VerificationGuard guard_;
     bool defers_wake_;
 };

@@ -4,6 +4,7 @@
 #include "model/base/words/coordinator.h"
 #include "model/kafka/coordinator/append_error.h"
 #include "model/kafka/coordinator/internal_topic.h"
+#include "model/kafka/coordinator/legacy_coordinator.h"
 
 namespace odradek::kafka {
 
@@ -85,7 +86,10 @@ bool Coordinator::on_appended(CoordinatorContext const& at, std::uint64_t ticket
     CoordinatedPartition* const known = find(append.mapped().partition);
     bool const is_current =
         known != nullptr && !known->loading && known->epoch == append.mapped().epoch;
-    on_written(at, append.mapped(), is_current ? known : nullptr, coordinator_error(error));
+    // The legacy coordinator's error for a timeout depends on the request.
+    if (error != Error::request_timed_out || !is_legacy_coordinator(kind_, at))
+        error = coordinator_error(error);
+    on_written(at, append.mapped(), is_current ? known : nullptr, error);
     return true;
 }
 

@@ -102,7 +102,10 @@ void ClassicGroups::join(RequestId request, JoinGroupRequest const& message)
     if (!is_new)
         return;
     ClassicGroup const empty(message.group);
-    append(*entry, {group_record(empty, {}, {})}, deferred(NewGroup{message.group}));
+    // Unlike Kafka's legacy coordinator, which has no such record. It must not fail the join there.
+    append(*entry, {group_record(empty, {}, {})},
+           has_legacy_coordinator(at_.version, at_.config) ? sim::Ref<DeferredEvent>{}
+                                                           : deferred(NewGroup{message.group}));
 }
 
 void ClassicGroups::join_new(Entry& entry, ClassicGroup& group, RequestId request,

@@ -223,6 +223,8 @@ void ClassicGroups::remove_member(Entry& entry, ClassicGroup& group, std::string
 // Whoever waits is answered also when a group ceases to be, or to be ours.
 void ClassicGroups::on_decided(Entry& entry, DeferredEvent const& what, Error error)
 {
+    if (error == Error::request_timed_out)  // Only in the legacy coordinator's storeGroup.
+        error = Error::rebalance_in_progress;
     if (auto const* const rejoin = deferred_as<StaticRejoin>(what)) {
         if (ClassicGroup* const group = entry.shard.find(rejoin->group))
             on_static_rejoin(*group, *rejoin, error);

@@ -18,7 +18,7 @@ GroupCoordinator::GroupCoordinator()
                      .timers = Owner::groups,
                      .load = TimerKind::group_load,
                      // CoordinatorPartitionWriter: the high watermark tells what counts, and
-                     // stands still below min.insync.replicas.
+                     // stands still below min.insync.replicas. See also required_acks().
                      .acks = 1},
                     TimerKind::group_due)
 {

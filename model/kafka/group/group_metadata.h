@@ -6,6 +6,7 @@
 
 #include "model/base/config/server_config.h"
 #include "model/kafka/coordinator/coordinator_context.h"
+#include "model/kafka/coordinator/legacy_coordinator.h"
 #include "model/kafka/group/consumer_group.h"
 
 namespace odradek::kafka {
@@ -14,11 +15,6 @@ namespace odradek::kafka {
 bool has_consumer_protocol(KafkaVersion version, BrokerConfig const& config,
                            MetadataImage const& image);
 bool has_share_groups(KafkaVersion version, BrokerConfig const& config, MetadataImage const& image);
-// Whether Kafka would run kafka.coordinator.group.GroupCoordinator, which 4.0 removed.
-inline bool has_legacy_coordinator(KafkaVersion version, BrokerConfig const& config)
-{
-    return version < KafkaVersion{4, 0} && !config.group_consumer_protocol;
-}
 
 // The configuration of a KIP-848 group: its own overrides, and otherwise the broker's defaults.
 GroupConfig group_config(CoordinatorContext const& at, std::string const& group);

@@ -13,6 +13,7 @@
 #include "model/base/switches/rules/groups.h"
 #include "model/base/switches/rules/open.h"
 #include "model/base/words/group.h"
+#include "model/kafka/coordinator/append_error.h"
 #include "model/kafka/group/classic_groups.h"
 #include "model/kafka/group/group_metadata.h"
 
@@ -45,7 +46,9 @@ Message refuse_all(Message const& message, Error error)
 Message refuse_fetch(Message const&, Error error)
 {
     OffsetFetchResponse refused;
-    refused.error = error == Error::coordinator_not_available ? Error::not_coordinator : error;
+    refused.error = coordinator_error(error) == Error::coordinator_not_available
+                        ? Error::not_coordinator
+                        : error;
     return refused;
 }
 
@@ -360,8 +363,10 @@ void GroupOffsets::remove(RequestId request, OffsetDeleteRequest const& message)
     }
     if (!message.partitions.empty())
         forget_if_unused(*entry, *group, records);
-    DeferredAnswer then{message.group, request, std::move(response),
-                        refuse_all<OffsetDeleteResponse>};
+    DeferredAnswer then{
+        message.group, request, std::move(response), [](Message const& answer, Error failed) {
+            return refuse_all<OffsetDeleteResponse>(answer, coordinator_error(failed));
+        }};
     write(*entry, std::move(records), std::move(then));
 }
 
@@ -402,7 +407,7 @@ void GroupOffsets::remove_group(RequestId request, DeleteGroupsRequest const& me
     append(*entry, std::move(records),
            DeferredAnswer{message.group, request, DeleteGroupsResponse{},
                           [](Message const&, Error failed) -> Message {
-                              return DeleteGroupsResponse{failed};
+                              return DeleteGroupsResponse{coordinator_error(failed)};
                           }});
 }
 
