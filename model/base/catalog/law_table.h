@@ -321,8 +321,8 @@ inline constexpr auto law_table = std::to_array<Law>({
                  "(classic protocol) or at any time (KIP-848)"},
     {.name = "committed-offset-monotonic",
      .sentence = "a group's committed offset never decreases, and no member resumes below an "
-                 "acknowledged commit, except after an offset reset, an offset deletion or a "
-                 "detected log truncation"},
+                 "acknowledged commit, except after a seek, an offset reset, an offset deletion or "
+                 "a detected log truncation"},
     {.name = "lost-processing",
      .sentence = "a group processes every record that it moves past after its starting offset, "
                  "unless a seek or an operator skipped it, or compaction removed it",
@@ -336,7 +336,8 @@ inline constexpr auto law_table = std::to_array<Law>({
      .seen = Law::Seen::by_clients,
      .precursor_of = "lost-processing"},
     {.name = "double-processing",
-     .sentence = "with at-most-once or exactly-once semantics, a group processes no record twice",
+     .sentence = "with at-most-once or exactly-once semantics, a group processes no record twice, "
+                 "unless it seeks back",
      .counts = "record",
      .seen = Law::Seen::by_clients,
      .traits = Law::of_processing | Law::spans_partitions},

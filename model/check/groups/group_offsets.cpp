@@ -11,6 +11,19 @@
 
 namespace odradek::kafka::check {
 
+namespace {
+
+void remove_offsets(OffsetRanges& offsets, std::int64_t from, std::int64_t to)
+{
+    OffsetRanges others;
+    auto const keep = [&](std::int64_t begin, std::int64_t end) { others.add(begin, end); };
+    offsets.for_each(0, from, keep);
+    offsets.for_each(to, INT64_MAX, keep);
+    offsets = std::move(others);
+}
+
+}  // namespace
+
 std::string GroupLaws::committer_text(std::string const& group, Commit const& commit,
                                       Names const& names) const
 {
@@ -27,6 +40,10 @@ void GroupLaws::acknowledged(Fact const& fact, OffsetsAcknowledged const& now)
     for (CommitOffset const& entry : now.offsets) {
         Progress& progress = progress_[now.group][entry.partition];
         if (entry.offset.value <= progress.acknowledged || progress.is_shared)
+            continue;
+        // The response to a commit from before a seek can arrive after the next commit is applied.
+        if (entry.offset.value > progress.committed &&
+            progress.seeks.was_rewound_from(entry.offset.value))
             continue;
         progress.acknowledged = entry.offset.value;
         progress.acknowledged_at = {fact.time, fact.event};
@@ -97,6 +114,11 @@ void GroupLaws::on_reset(Fact const& fact, OffsetReset const& reset, Names const
     if (group == groups_.end())
         return;
     Progress& progress = progress_[group->second][reset.partition];
+    if (auto const seek = progress.seeks.on_reset(reset))
+        return on_seek(progress, *seek);
+    // A seek beyond the end of the log has not skipped the records that arrive later.
+    if (auto const seek = progress.seeks.take_overshoot(reset))
+        remove_offsets(progress.processed, std::max(seek->from, reset.to.value), seek->to);
     if (reset.reason == words::ResetReason::nothing_committed && progress.acknowledged >= 0 &&
         is_former_owner(group->second, progress, reset.client)) {
         progress.processed.add(progress.start, reset.to.value);
@@ -106,13 +128,48 @@ void GroupLaws::on_reset(Fact const& fact, OffsetReset const& reset, Names const
     begins_at(group->second, reset.partition, reset.to.value, true);
 }
 
+void GroupLaws::on_move(PositionMoved const& moved)
+{
+    auto const group = groups_.find(moved.client);
+    if (group == groups_.end())
+        return;
+    // The records that it had read are no longer in the log (KIP-320), which may be that of another
+    // topic of the same name. It reads and commits anew from there.
+    if (moved.truncated)
+        return begins_at(group->second, moved.partition, moved.to.value, true);
+    Progress& progress = progress_[group->second][moved.partition];
+    if (auto const seek = progress.seeks.on_move(moved, progress.committed))
+        on_seek(progress, *seek);
+}
+
+// The records that were polled before a seek must still be processed before their commit.
+void GroupLaws::on_seek(Progress& progress, Seeks::Move seek)
+{
+    if (progress.start < 0)
+        progress.start = seek.to;
+    if (seek.from < seek.to)
+        progress.processed.add(seek.from, seek.to);
+}
+
+bool GroupLaws::rewinds(Progress& progress, Seeks::Move commits,
+                        std::optional<std::uint32_t> client)
+{
+    if (!progress.seeks.take_rewind(commits, client))
+        return false;
+    progress.committed = commits.to;
+    progress.acknowledged = std::min(progress.acknowledged, commits.to);
+    return true;
+}
+
 void GroupLaws::went_on(Fact const& fact, PositionFromCommitted const& now, Names const& names,
                         Verdicts& verdicts)
 {
-    Progress const& progress = progress_[now.group][now.partition];
+    Progress& progress = progress_[now.group][now.partition];
     verdicts.exercised(law("committed-offset-monotonic"));
     bool const outdated = is_former_owner(now.group, progress, now.client);
-    if (now.offset.value < progress.acknowledged && !outdated) {
+    // A new coordinator can have loaded the commit after a seek, which nobody has reported.
+    if (now.offset.value < progress.acknowledged && !outdated &&
+        !rewinds(progress, {progress.acknowledged, now.offset.value}, std::nullopt)) {
         std::string const client_name = names.client(now.client);
         std::string const partition_name = names.partition(now.partition);
         verdicts.violated(
@@ -243,11 +300,7 @@ void GroupLaws::see(RecordsConsumed const& poll)
             progress.processed_records.count(from, to) == 0)
             continue;
         // After a truncation, new records have these offsets.
-        OffsetRanges others;
-        auto const keep = [&](std::int64_t begin, std::int64_t end) { others.add(begin, end); };
-        progress.processed_records.for_each(0, from, keep);
-        progress.processed_records.for_each(to, INT64_MAX, keep);
-        progress.processed_records = std::move(others);
+        remove_offsets(progress.processed_records, from, to);
     }
 }
 
@@ -261,7 +314,11 @@ void GroupLaws::processed(Fact const& fact, RecordsProcessed const& done, Names 
     verdicts.exercised(law("double-processing"));
     std::int64_t repeated = 0;
     progress.polled_records.for_each(done.from.value, done.to.value, [&](auto from, auto to) {
-        repeated += progress.processed_records.add(from, to);
+        progress.processed_records.for_each(from, to, [&](auto begin, auto end) {
+            for (std::int64_t offset = begin; offset < end; ++offset)
+                repeated += progress.seeks.take_repeat(offset) ? 0 : 1;
+        });
+        progress.processed_records.add(from, to);
     });
     if (repeated == 0)
         return;
@@ -310,7 +367,11 @@ void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names co
     if (progress.is_shared)  // Another consumer may have been further.
         progress.committed = progress.acknowledged = -1;
     verdicts.exercised(law("committed-offset-monotonic"));
-    if (offset < progress.committed)
+    auto const committer = members_.find(now.member);
+    if (offset < progress.committed && !rewinds(progress, {progress.committed, offset},
+                                                now.member.empty() || committer == members_.end()
+                                                    ? std::nullopt
+                                                    : std::optional{committer->second}))
         verdicts.violated(
             law("committed-offset-monotonic"),
             concerning({.group = now.group},
@@ -322,7 +383,8 @@ void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names co
                                        committer_text(now.group, progress.last_commit, names)),
                            {commit_proof(before), commit_proof(progress.last_commit)})));
     progress.committed = offset;
-    if (!progress.promises_at_least_once() || progress.start < 0)
+    if (!progress.promises_at_least_once() || progress.start < 0 ||
+        progress.seeks.is_overshoot(offset))
         return;
     verdicts.exercised(law("early-commit"));
     std::int64_t const processed_end = progress.processed.end_from(progress.start);

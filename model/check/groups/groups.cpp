@@ -41,11 +41,7 @@ void GroupLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
     } else if (auto const* reset = get_if<OffsetReset>(&fact.is)) {
         on_reset(fact, *reset, names, verdicts);
     } else if (auto const* moved_to = get_if<PositionMoved>(&fact.is)) {
-        // What it had read is not in the log any more (KIP-320), which may be that of another topic
-        // of the same name: from there it reads and commits anew.
-        auto const group = groups_.find(moved_to->client);
-        if (moved_to->truncated && group != groups_.end())
-            begins_at(group->second, moved_to->partition, moved_to->to.value, true);
+        on_move(*moved_to);
     } else if (auto const* state = get_if<GroupStateChanged>(&fact.is)) {
         if (!coordinators_.is_deposed(state->broker, state->group))
             changed(*state, {fact.time, fact.event});

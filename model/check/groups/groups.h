@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -13,6 +14,7 @@
 #include "model/base/observations/groups.h"
 #include "model/check/groups/group_coordinators.h"
 #include "model/check/groups/record_set.h"
+#include "model/check/groups/seeks.h"
 #include "model/check/offset_ranges.h"
 #include "model/check/partition_map.h"
 #include "model/check/verdicts.h"
@@ -49,7 +51,8 @@ private:
         // Who had it last, and until when.
         std::uint32_t former{0};
         Moment given_up;
-        OffsetRanges processed;
+        OffsetRanges processed;  // Includes the records that a reset or a seek has skipped.
+        Seeks seeks;
         // Only for at-most-once groups, and without markers and aborted records.
         OffsetRanges polled_records;
         OffsetRanges processed_records;
@@ -107,6 +110,11 @@ private:
                          std::uint32_t client) const;
     void on_reset(Fact const& fact, OffsetReset const& reset, Names const& names,
                   Verdicts& verdicts);
+    void on_move(PositionMoved const& moved);
+    static void on_seek(Progress& progress, Seeks::Move seek);
+    // Returns whether a seek requested that decrease, and then tracks commits from `commits.to`.
+    static bool rewinds(Progress& progress, Seeks::Move commits,
+                        std::optional<std::uint32_t> client);
     void went_on(Fact const& fact, PositionFromCommitted const& now, Names const& names,
                  Verdicts& verdicts);
     void begins_at(std::string const& group, TopicPartition partition, std::int64_t at, bool reset);

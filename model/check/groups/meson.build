@@ -8,4 +8,5 @@ sources += files(
   'processed_records.cpp',
   'record_set.cpp',
   'resets.cpp',
+  'seeks.cpp',
 )

@@ -26,8 +26,9 @@ void ResetLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
         std::optional<Moment>& created = created_[change->partition];
         created = created.value_or(now);
     } else if (auto const* moved = get_if<PositionMoved>(&fact.is)) {
-        // A seek by the application is intentional.
-        readers_.of_client(moved->client).positions[moved->partition] = {moved->to.value, now};
+        // A seek is intentional. One to the beginning or the end gets its offset from a reset.
+        if (moved->to >= Offset{0})
+            readers_.of_client(moved->client).positions[moved->partition] = {moved->to.value, now};
     } else if (auto const* committed = get_if<PositionFromCommitted>(&fact.is)) {
         auto& position = readers_.of_client(committed->client).positions[committed->partition];
         position = position.value_or(Position{});
@@ -41,6 +42,10 @@ void ResetLaws::reset(Fact const& fact, OffsetReset const& event, Names const& n
                       Verdicts& verdicts)
 {
     auto& [first_poll, positions] = readers_.of_client(event.client);
+    if (event.reason == words::ResetReason::seeks_there) {
+        positions[event.partition] = {event.to.value, {fact.time, fact.event}};
+        return;
+    }
     std::optional<Position> const position_before = positions[event.partition];
     std::optional<Moment> const created = created_[event.partition];
     bool const is_new = first_poll && created && created->time > first_poll->time;

@@ -1,6 +1,7 @@
 #include "model/check/transactions/transformations.h"
 
 #include <algorithm>
+#include <type_traits>
 
 #include <fmt/format.h>
 
@@ -56,6 +57,24 @@ std::size_t TransformationLaws::group(std::string const& name)
     return groups_.size() - 1;
 }
 
+template <class Event>
+void TransformationLaws::see_position(Event const& event)
+{
+    auto const member = members_.find(event.client);
+    if (member == members_.end())
+        return;
+    Group& group = groups_[member->second];
+    Progress& progress = group.progress[event.partition];
+    std::optional<Seeks::Move> seek;
+    if constexpr (std::is_same_v<Event, OffsetReset>)
+        seek = progress.seeks.on_reset(event);
+    else
+        seek = progress.seeks.on_move(event, progress.committed.value);
+    if (auto const given = group.inputs.find(event.partition); seek && given != group.inputs.end())
+        given->second.for_each(seek->from, seek->to,
+                               [&](auto from, auto to) { progress.unavailable.add(from, to); });
+}
+
 void TransformationLaws::see(Fact const& fact, Removals const& removals)
 {
     if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {
@@ -92,6 +111,11 @@ void TransformationLaws::see(Fact const& fact, Removals const& removals)
             outputs_.insert(sent->partition);
             groups_[made->second.begin()->second.group].outputs.insert(sent->partition);
         }
+    } else if (auto const* moved = get_if<PositionMoved>(&fact.is)) {
+        see_position(*moved);
+    } else if (auto const* reset = get_if<OffsetReset>(&fact.is);
+               reset != nullptr && reset->reason == words::ResetReason::seeks_there) {
+        see_position(*reset);
     } else if (!made_.empty()) {
         see_progress(fact, removals);
         see_output(fact);
@@ -235,22 +259,25 @@ void TransformationLaws::count(std::size_t of, CommittedOffsets const& committed
 }
 
 void TransformationLaws::report_repeats(std::map<Input, std::vector<Output>> const& matched,
-                                        sim::Instant end, Names const& names,
-                                        Verdicts& verdicts) const
+                                        sim::Instant end, Names const& names, Verdicts& verdicts)
 {
     auto const place = [&](Output const& output) {
         return fmt::format("{} at offset {} of {}", names.record(output.record),
                            output.offset.value, names.partition(output.partition));
     };
     for (auto const& [input, outputs] : matched) {
-        Group const& group = groups_[input.group];
+        Group& group = groups_[input.group];
         if (!group.exactly_once && !group.at_most_once)
             continue;
         verdicts.exercised(law("double-processing"));
-        if (outputs.size() < 2)
+        std::size_t permitted = 1;
+        while (permitted < outputs.size() &&
+               group.progress[input.partition].seeks.take_repeat(input.offset.value))
+            ++permitted;
+        if (outputs.size() <= permitted)
             continue;
-        Output const& first = outputs[0];
-        Output const& second = outputs[1];
+        Output const& first = outputs[permitted - 1];
+        Output const& second = outputs[permitted];
         auto const proof = [&, from = input](Output const& output) {
             return proof_of_output(output.record, output.made, from.partition, from.offset, names);
         };

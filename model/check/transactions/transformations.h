@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "model/check/groups/committed_offsets.h"
+#include "model/check/groups/seeks.h"
 #include "model/check/offset_ranges.h"
 #include "model/check/partition_map.h"
 #include "model/check/storage/removals.h"
@@ -42,8 +43,9 @@ private:
     struct Progress {
         Offset committed{0};
         // Input that the group could not read again after a failed attempt: it was removed before
-        // the group's commit passed it, or an offset reset skipped it.
+        // the group's commit passed it, or an offset reset or a seek skipped it.
         OffsetRanges unavailable;
+        Seeks seeks;
     };
     // A batch of output that a leader may have appended.
     struct Written {
@@ -97,6 +99,8 @@ private:
     std::size_t group(std::string const& name);
     // Where each input has its outputs.
     std::map<Input, std::vector<Output>> match(ClusterEnd const& end) const;
+    template <class Event>
+    void see_position(Event const& event);
     void see_progress(Fact const& fact, Removals const& removals);
     void see_output(Fact const& fact);
     // The input of an output record, and its processing.
@@ -107,7 +111,7 @@ private:
     void count(std::size_t of, CommittedOffsets const& committed, std::set<Input> const& removed,
                std::map<Input, std::vector<Output>> const& matched);
     void report_repeats(std::map<Input, std::vector<Output>> const& matched, sim::Instant end,
-                        Names const& names, Verdicts& verdicts) const;
+                        Names const& names, Verdicts& verdicts);
     void report_missing_outputs(std::size_t of, std::set<Input> const& with_output,
                                 ClusterEnd const& end, Removals const& removals, Names const& names,
                                 Verdicts& verdicts) const;

@@ -202,6 +202,21 @@ private:
                control->consumer(account.name).inputs[InputOutcome::repeated] == 0;
     }
 
+    // double-processing reports each repeat that no seek has requested, so the others remain.
+    bool has_requested_repeats(Account const& account) const
+    {
+        auto const is_own = [&](SelectorTerm const& term) {
+            return std::ranges::any_of(run().scenario.workloads, [&](Workload const& workload) {
+                return workload.name == term.name && belongs_to(workload, account);
+            });
+        };
+        return acceptance_of("double-processing") != Acceptance::unchecked &&
+               std::ranges::any_of(run().steps, [&](Deed const& step) {
+                   return step.action.verb == Verb::seek &&
+                          std::ranges::any_of(step.action.target.terms, is_own);
+               });
+    }
+
     void add_repeats(Account const& account, Workload const& workload)
     {
         std::uint64_t const count =
@@ -209,12 +224,15 @@ private:
                    account.is_group() ? reported(FindingKind::duplicates, account.name) : 0);
         if (count == 0)
             return;
-        bool const is_harmless = !promises_no_repeat(workload) && repeats_only_if_provoked(account);
+        bool const is_promised = promises_no_repeat(workload);
+        bool const is_harmless =
+            (!is_promised || has_requested_repeats(account)) && repeats_only_if_provoked(account);
         explain(add(FindingKind::repeated, "repeated", count,
                     fmt::format("{} {} {} of {} more than once", account_title(account),
                                 account.consumption.by_output ? "wrote the output of" : "processed",
                                 count, counted_records(account.inputs.total())),
-                    harmless_if(is_harmless, Harmless::at_least_once)),
+                    harmless_if(is_harmless,
+                                is_promised ? Harmless::requested : Harmless::at_least_once)),
                 WorkloadDelays::Role::consumer, {InputOutcome::repeated});
     }
 

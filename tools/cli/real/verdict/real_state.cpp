@@ -20,7 +20,8 @@ void ConsumerTracker::observe(kafka::Observation const& observation)
         positions_[{consumed->client, consumed->partition}] = consumed->to;
     else if (auto const* reset = get_if<kafka::OffsetReset>(&observation))
         positions_[{reset->client, reset->partition}] = reset->to;
-    else if (auto const* moved = get_if<kafka::PositionMoved>(&observation))
+    else if (auto const* moved = get_if<kafka::PositionMoved>(&observation);
+             moved != nullptr && moved->to >= kafka::Offset{0})
         positions_[{moved->client, moved->partition}] = moved->to;
     else if (auto const* committed = get_if<kafka::PositionFromCommitted>(&observation))
         positions_[{committed->client, committed->partition}] = committed->offset;
