@@ -25,13 +25,17 @@ void Producer::look_again(Env const& env, Out& out)
     out.arm(timer(TimerKind::producer_wake), {});
 }
 
+// Another event can take the record first. Its timer must not fire then, because the Sender would
+// get a round that no record has caused.
 void Producer::arm_record(Env const& env, Out& out)
 {
     Arrivals::Record record;
-    if (call_ || awaits_result_ || sending_over(env) || !arrivals_.peek(env, 0, record))
-        return;
-    if (Instant const due = std::max(record.due, last_return_); due > env.now)
+    bool const has_next =
+        !call_ && !awaits_result_ && !sending_over(env) && arrivals_.peek(env, 0, record);
+    if (Instant const due = std::max(record.due, last_return_); has_next && due > env.now)
         out.arm(timer(TimerKind::producer_record), due - env.now);
+    else
+        out.cancel(timer(TimerKind::producer_record));
 }
 
 // The look-ahead has said that it changes nothing. If that is so, the timer of the wake-up stays as
