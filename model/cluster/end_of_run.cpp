@@ -179,7 +179,8 @@ std::vector<GrowingBacklog> Cluster::lasting_backlogs() const
             return false;
         sim::Duration const period = backlog.to - backlog.from;
         sim::Instant const end = backlog.to + period * factor;
-        auto scenario = continued_scenario(*scenario_, deeds(), backlog.to, end - sim::Instant{});
+        auto scenario = continued_scenario(*scenario_, deeds(), backlog.to, backlog.cycle,
+                                           end - sim::Instant{});
         if (!scenario)
             return false;
         HitCollector const discarded_hits;

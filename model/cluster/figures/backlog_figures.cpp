@@ -1,7 +1,8 @@
 #include "model/cluster/figures/backlog_figures.h"
 
 #include <algorithm>
-#include <set>
+#include <functional>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -43,22 +44,80 @@ bool affects_load(Workload const& workload, GrowingBacklog const& client, Scenar
            (!client.is_producer && std::ranges::any_of(scenario.workloads, feeds));
 }
 
-// The times at which such a workload starts or stops, or a step changes it.
-std::set<sim::Instant> load_changes(GrowingBacklog const& client, Scenario const& scenario,
-                                    std::vector<Deed> const& steps)
+// A time at which such a workload starts or stops, or a step changes it.
+struct LoadChange {
+    sim::Instant time;
+    sim::Duration recurrence{};  // Since the same change last occurred; zero if it is the first.
+    // The time before it that includes every phase of the load, or zero if there is only one.
+    sim::Duration cycle{};
+};
+
+// Sorted by time. The last one never occurs.
+std::vector<LoadChange> load_changes(GrowingBacklog const& client, Scenario const& scenario,
+                                     std::vector<Deed> const& steps)
 {
-    std::set<sim::Instant> times{sim::Instant::never()};
+    using Kind = std::pair<SetWorkloadDetails, bool>;  // True for the end of a step.
+    std::map<sim::Instant, std::vector<Kind>> times;
     for (Workload const& workload : scenario.workloads) {
         if (!affects_load(workload, client, scenario))
             continue;
-        times.insert({sim::Instant{} + workload.start,
-                      sim::Instant{} + workload.stop.value_or(workload.start)});
-        for (Deed const& step : steps)
-            if (auto const* const change = std::get_if<SetWorkloadDetails>(&step.action.with);
-                change != nullptr && change->workload == workload.name)
-                times.insert({step.at, step.undone.value_or(step.at)});
+        times.try_emplace(sim::Instant{} + workload.start);
+        times.try_emplace(sim::Instant{} + workload.stop.value_or(workload.start));
+        for (Deed const& step : steps) {
+            auto const* const change = std::get_if<SetWorkloadDetails>(&step.action.with);
+            if (change == nullptr || change->workload != workload.name)
+                continue;
+            times[step.at].emplace_back(*change, false);
+            if (step.undone)
+                times[*step.undone].emplace_back(*change, true);
+        }
     }
-    return times;
+    std::vector<std::pair<Kind, LoadChange>> latest;
+    std::vector<LoadChange> changes;
+    for (auto const& [time, kinds] : times) {
+        LoadChange change{time};
+        for (Kind const& kind : kinds) {
+            auto known = std::ranges::find(latest, kind, &std::pair<Kind, LoadChange>::first);
+            if (known == latest.end())
+                known = latest.insert(known, {kind, LoadChange{time}});
+            known->second = {time, time - known->second.time};
+            change.recurrence = std::max(change.recurrence, known->second.recurrence);
+        }
+        // Bursts that differ from each other still alternate with quiet periods.
+        if (changes.size() >= 2)
+            change.cycle = time - changes[changes.size() - 2].time;
+        for (auto const& [kind, last] : latest)
+            if (time <= last.time + last.recurrence)
+                change.cycle = std::max(change.cycle, last.recurrence);
+        changes.push_back(change);
+    }
+    changes.push_back({sim::Instant::never()});
+    return changes;
+}
+
+template <class Sample>
+std::span<Sample const> samples_between(std::vector<Sample> const& samples, sim::Instant from,
+                                        sim::Instant to)
+{
+    return {std::ranges::lower_bound(samples, from, {}, &Sample::time),
+            std::ranges::lower_bound(samples, to, {}, &Sample::time)};
+}
+
+// The last of the samples with the lowest backlog.
+template <class Sample>
+Sample const& trough_of(std::span<Sample const> samples)
+{
+    return *std::ranges::min_element(samples.rbegin(), samples.rend(), {}, &Sample::backlog);
+}
+
+// The most that a count grows between two samples, so that they can miss an extreme by as much.
+template <class Sample, class Count>
+std::int64_t sampling_error(std::span<Sample const> samples, Count count)
+{
+    std::int64_t error = 0;
+    for (auto const& [earlier, later] : std::views::pairwise(samples))
+        error = std::max(error, std::invoke(count, later) - std::invoke(count, earlier));
+    return error;
 }
 
 // The first quarter is the warm-up. A quarter's floor is the backlog that remains between bursts.
@@ -89,6 +148,19 @@ bool keeps_growing(std::span<Sample const> period)
 bool is_within_chance(std::int64_t excess, std::int64_t count)
 {
     return excess <= 0 || excess <= 25 * count / excess;
+}
+
+// Whether the run ends within the cycle of a burst whose backlog is no larger than that of the
+// previous burst. That one shows whether the client catches up.
+template <class Sample>
+bool repeats_previous_burst(std::vector<Sample> const& samples, std::span<Sample const> burst,
+                            LoadChange const& start)
+{
+    auto const previous = samples_between(samples, start.time - start.recurrence, start.time);
+    return !previous.empty() && samples.back().time < start.time + start.recurrence &&
+           is_within_chance(burst.back().backlog - sampling_error(burst, &Sample::arrived) -
+                                std::ranges::max(previous, {}, &Sample::backlog).backlog,
+                            burst.back().arrived() - burst.front().arrived());
 }
 
 }  // namespace
@@ -274,6 +346,81 @@ std::string BacklogFigures::remedy_for(Series const& series, Sample const& last,
     return members >= partitions ? "add partitions and members" : "add members";
 }
 
+// `caught_up` is the backlog at which the client is no longer behind.
+GrowingBacklog BacklogFigures::growth_between(Series const& series, Sample const& first,
+                                              Sample const& last, std::int64_t caught_up,
+                                              Situation const& cluster)
+{
+    GrowingBacklog growth = series.identity;
+    growth.from = first.time;
+    growth.to = last.time;
+    growth.done = last.done - first.done;
+    growth.arrived = last.arrived() - first.arrived();
+    growth.records = last.backlog;
+    // A lower rate makes a producer give up its overdue records, which is no catching up.
+    growth.has_ended = std::ranges::any_of(series.samples, [&](Sample const& later) {
+        return later.time > last.time && later.backlog <= caught_up &&
+               later.done - last.done >= last.backlog;
+    });
+    growth.remedy = remedy_for(series, last, cluster);
+    return growth;
+}
+
+std::optional<GrowingBacklog> BacklogFigures::steady_growth(Series const& series,
+                                                            std::span<Sample const> period,
+                                                            Situation const& cluster)
+{
+    if (!keeps_growing(period))
+        return std::nullopt;
+    auto const second = period.subspan(period.size() / 4, period.size() / 4);
+    // Measured from the top of a burst, the rates would contradict the finding.
+    Sample const& first = second.front().backlog < period.back().backlog
+                              ? second.front()
+                              : *std::ranges::min_element(second, {}, &Sample::backlog);
+    return growth_between(series, first, period.back(), first.backlog, cluster);
+}
+
+// A client that sustains the average of a changing load catches up once in every cycle. Otherwise
+// the troughs of its backlog rise. Between two troughs, the rates are those of whole cycles.
+std::optional<GrowingBacklog> BacklogFigures::cyclic_growth(Series const& series, sim::Instant end,
+                                                            sim::Duration cycle,
+                                                            Situation const& cluster) const
+{
+    auto const between = [&](sim::Instant from, sim::Instant to) {
+        return samples_between(series.samples, from, to);
+    };
+    sim::Duration const shortest_quarter = interval_ * std::int64_t{min_samples_per_quarter};
+    auto const all = between({}, end);
+    auto const recent = between(end - std::max(cycle, shortest_quarter), end);
+    if (recent.size() < 2)
+        return std::nullopt;
+    std::int64_t const notable = (recent.back().arrived() - recent.front().arrived()) *
+                                 notable_delay.ms() /
+                                 std::max<std::int64_t>((end - recent.front().time).ms(), 1);
+    // A sample precedes a trough by some work, and the next one follows it by some arrivals.
+    std::int64_t const error =
+        std::min(sampling_error(recent, &Sample::done), sampling_error(recent, &Sample::arrived));
+    std::int64_t const caught_up = trough_of(all).backlog + std::max({notable, error, {}});
+    sim::Instant const left =
+        std::ranges::find_last_if(all,
+                                  [&](Sample const& sample) { return sample.backlog <= caught_up; })
+            .front()
+            .time;
+    Sample const& first = trough_of(between(left - cycle, left + sim::Duration{1}));
+    sim::Duration const quarter = (end - first.time) / 4;
+    sim::Duration const window = std::max(cycle, quarter);
+    auto const previous = between(end - window * 2, end - window);
+    auto const latest = between(end - window, end);
+    if (quarter < shortest_quarter || previous.empty() || latest.empty())
+        return std::nullopt;
+    Sample const& last = trough_of(latest);
+    if (last.backlog <= std::max(caught_up, trough_of(previous).backlog))
+        return std::nullopt;
+    GrowingBacklog growth = growth_between(series, first, last, caught_up, cluster);
+    growth.cycle = cycle;
+    return growth;
+}
+
 std::vector<GrowingBacklog> BacklogFigures::results(Situation const& cluster,
                                                     std::vector<Deed> const& steps) const
 {
@@ -281,30 +428,28 @@ std::vector<GrowingBacklog> BacklogFigures::results(Situation const& cluster,
     for (Series const& series : series_) {
         if (series.samples.empty())
             continue;
+        sim::Instant const end = series.samples.back().time + sim::Duration{1};
         std::optional<GrowingBacklog> found;
-        auto begin = series.samples.begin();
-        for (sim::Instant const change : load_changes(series.identity, cluster.scenario, steps)) {
-            auto const end = std::ranges::lower_bound(series.samples, change, {}, &Sample::time);
-            std::span<Sample const> const period{std::exchange(begin, end), end};
-            if (!keeps_growing(period))
-                continue;
-            auto const second = period.subspan(period.size() / 4, period.size() / 4);
-            Sample const& last = period.back();
-            // Measured from the top of a burst, the rates would contradict the finding.
-            Sample const& first = second.front().backlog < last.backlog
-                                      ? second.front()
-                                      : *std::ranges::min_element(second, {}, &Sample::backlog);
-            found = series.identity;
-            found->from = first.time;
-            found->to = last.time;
-            found->done = last.done - first.done;
-            found->arrived = last.arrived() - first.arrived();
-            found->records = last.backlog;
-            // A lower rate makes a producer give up its overdue records, which is no catching up.
-            found->has_ended = std::any_of(end, series.samples.end(), [&](Sample const& later) {
-                return later.backlog <= first.backlog && later.done - last.done >= last.backlog;
-            });
-            found->remedy = remedy_for(series, last, cluster);
+        // Growth that may be chance must not hide an earlier overload.
+        auto const consider = [&](std::optional<GrowingBacklog> growth) {
+            if (growth && (!found || found->has_ended || found->may_be_chance() ||
+                           (!growth->may_be_chance() && growth->to > found->to)))
+                found = std::move(growth);
+        };
+        auto const changes = load_changes(series.identity, cluster.scenario, steps);
+        for (auto const& [change, next] : std::views::pairwise(changes)) {
+            if (change.time >= end)
+                break;
+            // A series of bursts ends with the run, or with a longer period of steady load.
+            sim::Instant const until = std::min(next.time, end);
+            bool const is_steady = until > change.time + change.cycle;
+            if (change.cycle > sim::Duration{} && (is_steady || until == end))
+                consider(
+                    cyclic_growth(series, is_steady ? change.time : end, change.cycle, cluster));
+            auto const period = samples_between(series.samples, change.time, until);
+            if (auto growth = steady_growth(series, period, cluster);
+                growth && !repeats_previous_burst(series.samples, period, change))
+                consider(std::move(growth));
         }
         if (found)
             results.push_back(*std::move(found));

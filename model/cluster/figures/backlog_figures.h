@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -18,7 +19,8 @@ namespace odradek::kafka {
 
 class Figures;
 
-// A period of steady load in which a producer workload, a group or a reader fell behind.
+// A period of steady load, or a series of bursts, in which a producer workload, a group or a reader
+// fell behind.
 struct GrowingBacklog {
     std::string account;
     std::string workload;
@@ -31,6 +33,7 @@ struct GrowingBacklog {
     std::int64_t records{0};  // The backlog at its end.
     bool has_ended{false};    // The client caught up later, before the settle phase.
     std::string remedy{};     // Only for a consumer.
+    sim::Duration cycle{};    // The interval at which the bursts recur; zero for a steady load.
 
     // Whether random arrivals or processing times can explain that much growth.
     bool may_be_chance() const;
@@ -83,6 +86,14 @@ private:
                                                     Figures const& figures);
     static std::string remedy_for(Series const& series, Sample const& last,
                                   Situation const& cluster);
+    static GrowingBacklog growth_between(Series const& series, Sample const& first,
+                                         Sample const& last, std::int64_t caught_up,
+                                         Situation const& cluster);
+    static std::optional<GrowingBacklog>
+    steady_growth(Series const& series, std::span<Sample const> period, Situation const& cluster);
+    std::optional<GrowingBacklog> cyclic_growth(Series const& series, sim::Instant end,
+                                                sim::Duration cycle,
+                                                Situation const& cluster) const;
 
     std::vector<Series> series_;
     std::vector<std::size_t> series_of_client_;

@@ -4,9 +4,37 @@
 
 namespace odradek::kafka {
 
-std::optional<Scenario> continued_scenario(Scenario scenario, std::vector<Deed> const& steps,
-                                           sim::Instant moment, sim::Duration duration)
+namespace {
+
+// Returns false if a workload starts or stops in the cycle, which no step can repeat.
+bool repeat_load_cycle(Scenario& scenario, std::vector<Deed> const& steps, sim::Instant moment,
+                       sim::Duration cycle)
 {
+    auto const is_in_cycle = [&](sim::Instant time) {
+        return moment < time + cycle && time <= moment;
+    };
+    for (Step& step : scenario.timeline)
+        if (auto* const every = std::get_if<Every>(&step.trigger);
+            every != nullptr && step.action.verb == Verb::set_workload)
+            every->until =
+                std::min(every->until.value_or(sim::Duration::forever()), moment - sim::Instant{});
+    for (Deed const& step : steps)
+        if (step.action.verb == Verb::set_workload && !step.chaos && is_in_cycle(step.at))
+            scenario.timeline.push_back(
+                {.trigger = Every{DurationSpec::constant(cycle), step.at - sim::Instant{} + cycle},
+                 .action = step.action});
+    return std::ranges::none_of(scenario.workloads, [&](Workload const& workload) {
+        return is_in_cycle(sim::Instant{} + workload.stop.value_or(workload.start));
+    });
+}
+
+}  // namespace
+
+std::optional<Scenario> continued_scenario(Scenario scenario, std::vector<Deed> const& steps,
+                                           sim::Instant moment, sim::Duration cycle,
+                                           sim::Duration duration)
+{
+    bool const is_cyclic = cycle > sim::Duration{};
     std::vector<Deed const*> last(scenario.timeline.size());
     for (Deed const& step : steps) {
         if (step.at > moment)
@@ -24,9 +52,12 @@ std::optional<Scenario> continued_scenario(Scenario scenario, std::vector<Deed> 
         if (last[i] == nullptr)  // Other steps can wait for it, so it becomes a note.
             step.action = {.with = NoteDetails{}};
         else if (last[i]->occurrence == 0 && step.action.lasts &&
+                 (!is_cyclic || step.action.verb != Verb::set_workload) &&
                  last[i]->undone.value_or(sim::Instant::never()) > moment)
             step.action.lasts = DurationSpec::constant(duration);
     }
+    if (is_cyclic && !repeat_load_cycle(scenario, steps, moment, cycle))
+        return std::nullopt;
     sim::Duration const elapsed = moment - sim::Instant{};
     for (Workload& workload : scenario.workloads) {
         if (workload.start > elapsed)

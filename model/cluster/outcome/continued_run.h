@@ -11,7 +11,9 @@
 namespace odradek::kafka {
 
 // Nothing if the scenario alone does not determine the steps until `moment`, or the clients' load.
+// Unless `cycle` is zero, the changes of the load in that time before `moment` keep recurring.
 std::optional<Scenario> continued_scenario(Scenario scenario, std::vector<Deed> const& steps,
-                                           sim::Instant moment, sim::Duration duration);
+                                           sim::Instant moment, sim::Duration cycle,
+                                           sim::Duration duration);
 
 }  // namespace odradek::kafka
