@@ -8,6 +8,7 @@
 #include "model/base/catalog/causes/cause_table.h"
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/causes/detection.h"
+#include "model/causes/findings.h"
 #include "model/cluster/outcome/expectations.h"
 #include "model/cluster/outcome/failure_subjects.h"
 
@@ -16,9 +17,9 @@ namespace odradek::kafka::explain {
 namespace {
 
 // Whether the violation can explain why the final state was not reached at `place`.
-bool blocks_state(check::Violation const& violation, std::string const& partition,
-                  std::string const& state, ExpectationResult::Shortfall const& place)
+bool blocks_state(Finding const& violation, std::string const& state, Shortfall const& place)
 {
+    std::string const& partition = violation.partition;
     if (!can_block(violation.name, state))
         return false;
     if (violation.subject.group.empty())
@@ -80,10 +81,10 @@ public:
         for (std::size_t i = 0; i < entries_.size(); ++i) {
             Allow const& entry = entries_[i];
             std::uint64_t const count = covered_[i].count;
-            result.expectations.push_back(
-                {ExpectationResult::Kind::allow, entry.cause,
-                 !entry.max || count <= static_cast<std::uint64_t>(*entry.max),
-                 fmt::format("{} found; allowed because {}", count, entry.because)});
+            result.findings.push_back(Finding::expectation(
+                Finding::Source::allowance, entry.cause,
+                !entry.max || count <= static_cast<std::uint64_t>(*entry.max),
+                fmt::format("{} found; allowed because {}", count, entry.because)));
         }
     }
 
@@ -98,34 +99,40 @@ private:
 };
 
 // Makes the violation describe an occurrence that the first cause explains.
-void show_example(check::Violation example, check::Violation& violation)
+void show_example(check::Violation example, Finding& violation)
 {
-    example.count = violation.count;
-    example.missing = std::move(violation.missing);
-    violation = std::move(example);
+    example.partition = {metadata_topic, 0};  // Its name is already known.
+    Finding shown = Finding::of_violation(example, {});
+    shown.partition = violation.partition;
+    shown.count = violation.count;
+    shown.missing = std::move(violation.missing);
+    shown.acceptance = violation.acceptance;
+    violation = std::move(shown);
 }
+
+struct DirectFailure : Attribution {
+    Finding* violation{nullptr};  // Null for a final state, a bound or a notice.
+};
 
 // The failures with evidence of their own. Other failures can follow from them.
 struct DirectCauses {
     Scenario const& scenario;
     AllowedCauses allowed;
-    std::vector<Attribution> failures;
+    std::vector<DirectFailure> failures;
 };
 
 // Returns nothing if no known cause explains the failure in some partition or group.
-std::optional<Attribution>
-attribute_consequence(std::string const& name, std::string const& owner,
-                      std::vector<ExpectationResult::Shortfall> const& places,
-                      RunResult const& result, DirectCauses& direct)
+std::optional<Attribution> attribute_consequence(std::string const& name, std::string const& owner,
+                                                 std::vector<Shortfall> const& places,
+                                                 DirectCauses& direct)
 {
     Attribution found{.invariant = name, .owner = owner};
     std::vector<Cause> causes;
-    for (ExpectationResult::Shortfall const& place : places) {
+    for (Shortfall const& place : places) {
         std::size_t const before = causes.size();
-        for (Attribution const& source : direct.failures) {
+        for (DirectFailure const& source : direct.failures) {
             bool const applies = source.violation
-                                     ? blocks_state(result.violations[*source.violation],
-                                                    source.partition, name, place)
+                                     ? blocks_state(*source.violation, name, place)
                                      : source.invariant == name && source.owner == owner &&
                                            (source.group.empty() || source.group == place.group);
             if (!applies)
@@ -150,10 +157,10 @@ attribute_consequence(std::string const& name, std::string const& owner,
 
 // The partitions that the subject writes and that end without a leader. Empty if a send failed for
 // any reason other than a timeout.
-std::vector<ExpectationResult::Shortfall>
-offline_outputs(NamedSubject const& subject, RunResult const& result, Scenario const& scenario)
+std::vector<Shortfall> offline_outputs(NamedSubject const& subject, RunResult const& result,
+                                       Scenario const& scenario)
 {
-    std::vector<ExpectationResult::Shortfall> places;
+    std::vector<Shortfall> places;
     for (Workload const& workload : scenario.workloads) {
         if (!belongs_to_subject(workload, subject))
             continue;
@@ -171,86 +178,89 @@ offline_outputs(NamedSubject const& subject, RunResult const& result, Scenario c
 }
 
 // Gives failed work the cause of an offline partition. That cause may have no fix to rerun with.
-void attribute_failed_work(RunResult const& result, DirectCauses& direct)
+void attribute_failed_work(RunResult& result, DirectCauses& direct)
 {
-    for (std::size_t i = 0; i < result.violations.size(); ++i) {
-        check::Violation const& violation = result.violations[i];
+    for (Finding& violation : from_source(result.findings, Finding::Source::violation)) {
         if (!has_trait(violation.name, Law::failed_work) ||
-            std::ranges::any_of(direct.failures,
-                                [&](Attribution const& known) { return known.violation == i; }))
+            std::ranges::contains(direct.failures, &violation, &DirectFailure::violation))
             continue;
-        NamedSubject const subject = failure_subject(violation, {}, result, direct.scenario);
-        auto found = attribute_consequence(violation.name, violation.subject.workload,
-                                           offline_outputs(subject, result, direct.scenario),
-                                           result, direct);
+        NamedSubject const subject =
+            failure_subject(violation.subject, {}, result, direct.scenario);
+        auto found =
+            attribute_consequence(violation.name, violation.subject.workload,
+                                  offline_outputs(subject, result, direct.scenario), direct);
         if (!found)
             continue;
-        found->violation = i;
         found->group = violation.subject.group;
         found->count = violation.count;
         found->subject = subject;
-        direct.failures.push_back(std::move(*found));
+        direct.failures.push_back({*std::move(found), &violation});
     }
 }
 
 // Drops the attributions of violations that the replay did not repeat exactly.
-std::vector<Attribution> match_violations(std::vector<Attribution> replayed,
-                                          std::vector<std::string> const& partitions,
-                                          RunResult const& result)
+std::vector<DirectFailure> match_violations(std::vector<Attribution> replayed, RunResult& result)
 {
-    std::vector<Attribution> matched;
-    for (std::size_t i = 0; i < partitions.size(); ++i) {
-        check::Violation const& violation = result.violations[i];
+    std::vector<DirectFailure> matched;
+    for (Finding& violation : from_source(result.findings, Finding::Source::violation)) {
         auto const same = std::ranges::find_if(replayed, [&](Attribution const& candidate) {
-            return candidate.invariant == violation.name && candidate.partition == partitions[i] &&
+            return candidate.invariant == violation.name &&
+                   candidate.partition == violation.partition &&
                    candidate.group == violation.subject.group &&
                    candidate.owner == violation.subject.workload &&
                    candidate.count == violation.count && candidate.time == violation.time;
         });
         if (same == replayed.end())
             continue;
-        matched.emplace_back(std::move(*same)).violation = i;
+        matched.push_back({std::move(*same), &violation});
         replayed.erase(same);
     }
     std::vector<std::string> const unreached = unreached_states(result);
-    std::ranges::copy_if(replayed, std::back_inserter(matched), [&](Attribution const& candidate) {
-        return std::ranges::count(unreached, candidate.invariant) != 0;
-    });
+    for (Attribution& candidate : replayed)
+        if (std::ranges::contains(unreached, candidate.invariant))
+            matched.push_back({std::move(candidate)});
     return matched;
 }
 
-// Adds one attribution for each explained final state and notice.
-void accept_final_states(DirectCauses& direct, std::vector<Attribution>& attributions,
-                         RunResult& result)
+void accept_violation(Attribution const& found, Finding& violation)
+{
+    if (found.accepted)
+        violation.allow();
+    if (!found.other_causes.empty() && found.cause.example->name == found.invariant)
+        show_example(*found.cause.example, violation);
+    set_attribution(violation, found);
+}
+
+// Explains the final states and notices that follow from the direct failures.
+void accept_final_states(DirectCauses& direct, RunResult& result)
 {
     std::set<std::pair<std::string, std::string>> accepted_places;
-    for (ExpectationResult& state : result.expectations) {
-        auto const found = attribute_consequence(state.name, {}, state.shortfalls, result, direct);
-        if (state.held || !found)
+    for (Finding& state : from_source(result.findings, Finding::Source::final_state)) {
+        auto const found = attribute_consequence(state.name, {}, state.shortfalls, direct);
+        if (state.is_met() || !found)
             continue;
-        attributions.push_back(*found);
+        set_attribution(state, *found);
         if (!found->accepted)
             continue;
-        state.held = true;
-        state.detail = fmt::format("not reached, but its cause {} is accepted: {}",
-                                   found->cause.name, state.detail);
-        for (ExpectationResult::Shortfall const& place : state.shortfalls)
+        state.allow();
+        state.what = fmt::format("not reached, but its cause {} is accepted: {}", found->cause.name,
+                                 state.what);
+        for (Shortfall const& place : state.shortfalls)
             accepted_places.emplace(place.partition, place.group);
     }
-    for (Notice& notice : result.notices) {
-        auto const is_accepted = [&](ExpectationResult::Shortfall const& place) {
-            auto const found =
-                attribute_consequence(notice.name, notice.about, {place}, result, direct);
+    for (Finding& notice : from_source(result.findings, Finding::Source::notice)) {
+        auto const is_accepted = [&](Shortfall const& place) {
+            auto const found = attribute_consequence(notice.name, notice.about(), {place}, direct);
             return found ? found->accepted
                          : accepted_places.contains({place.partition, place.group});
         };
         if (!notice.shortfalls.empty() && std::ranges::all_of(notice.shortfalls, is_accepted))
-            notice.expected = true;
-        if (auto const found = attribute_consequence(notice.name, notice.about, notice.shortfalls,
-                                                     result, direct)) {
+            notice.allow();
+        if (auto const found =
+                attribute_consequence(notice.name, notice.about(), notice.shortfalls, direct)) {
             notice.what +=
                 fmt::format("; cause: {} ({})", found->cause.name, category_name(found->cause));
-            attributions.push_back(*found);
+            set_attribution(notice, *found);
         }
     }
 }
@@ -259,43 +269,41 @@ void accept_final_states(DirectCauses& direct, std::vector<Attribution>& attribu
 
 bool needs_causes(Expect const& expect, RunResult const& result)
 {
-    if (!unreached_states(result).empty())
-        return true;
-    return !result.violations.empty() &&
-           (!expect.allow_causes.empty() || result.verdict == RunResult::Verdict::violated ||
-            std::find(result.expected.begin(), result.expected.end(), false) !=
-                result.expected.end());
+    return !unreached_states(result).empty() ||
+           std::ranges::any_of(result.findings, [&](Finding const& finding) {
+               return finding.is_violation() &&
+                      (!finding.is_allowed() || !expect.allow_causes.empty() ||
+                       result.verdict == RunResult::Verdict::violated);
+           });
 }
 
-std::vector<Attribution> find_and_accept_causes(FailedRun const& run,
-                                                std::vector<std::string> const& partitions,
-                                                RunResult& result,
-                                                std::function<bool()> const& interrupted)
+void find_and_accept_causes(FailedRun const& run, RunResult& result,
+                            std::function<bool()> const& interrupted)
 {
-    std::vector<std::string> invariants(result.violations.size());
-    std::ranges::transform(result.violations, invariants.begin(), &check::Violation::name);
-    std::ranges::copy(unreached_states(result), std::back_inserter(invariants));
+    std::vector<std::string> invariants;
+    for (Finding const& violation : from_source(result.findings, Finding::Source::violation))
+        invariants.push_back(violation.name);
+    invariants.append_range(unreached_states(result));
     DirectCauses direct{
         *run.scenario, AllowedCauses(*run.scenario),
-        match_violations(attribute_violations(run, invariants, interrupted), partitions, result)};
+        match_violations(attribute_violations(run, invariants, interrupted), result)};
     attribute_failed_work(result, direct);
-    std::vector<Attribution> attributions;
-    for (Attribution& found : direct.failures) {
-        if (!found.violation && !found.bound)
+
+    for (DirectFailure& found : direct.failures) {
+        if (found.violation == nullptr && !found.bound)
             continue;
         found.set_causes(direct.allowed.judge(found, found.subject));
-        attributions.push_back(found);
-        if (found.accepted && found.violation)
-            result.expected[*found.violation] = true;
-        if (found.violation && !found.other_causes.empty() &&
-            found.cause.example->name == found.invariant)
-            show_example(*found.cause.example, result.violations[*found.violation]);
+        if (found.violation != nullptr)
+            accept_violation(found, *found.violation);
+        else
+            for (Finding& bound : from_source(result.findings, Finding::Source::bound))
+                if (bound.bound == found.bound && bound.name == found.invariant)
+                    set_attribution(bound, found);
     }
-    accept_final_states(direct, attributions, result);
+    accept_final_states(direct, result);
     direct.allowed.check_counts(result);
     if (!run.scenario->expect.allow_causes.empty())
         decide_verdict(result);
-    return attributions;
 }
 
 }  // namespace odradek::kafka::explain

@@ -15,10 +15,8 @@ bool needs_causes(Expect const& expect, RunResult const& result);
 
 // Finds the causes of the result's violations, and of the failed `expect.final` checks that follow
 // from them. Accepts a failure only if all of its causes are known and allowed, and updates the
-// verdict. `partitions` has the partition_name() of each violation. Call it once for a result.
-std::vector<Attribution> find_and_accept_causes(FailedRun const& run,
-                                                std::vector<std::string> const& partitions,
-                                                RunResult& result,
-                                                std::function<bool()> const& interrupted);
+// verdict. Call it once for a result.
+void find_and_accept_causes(FailedRun const& run, RunResult& result,
+                            std::function<bool()> const& interrupted);
 
 }  // namespace odradek::kafka::explain

@@ -77,11 +77,10 @@ struct Attribution {
     // The count and time tell whether a run has the same violation as its replay.
     std::uint64_t count{1};
     sim::Instant time{};
-    std::optional<std::size_t> violation{};  // An index into RunResult::violations.
-    bool partly_unexplained{false};          // Some occurrences have no known cause.
-    bool accepted{false};                    // `expect.allow` accepts all of its causes.
-    std::string owner{};                     // The violation's workload, or Notice::about.
-    std::optional<std::size_t> bound{};      // An index into Expect::metrics.
+    bool partly_unexplained{false};      // Some occurrences have no known cause.
+    bool accepted{false};                // `expect.allow` accepts all of its causes.
+    std::string owner{};                 // The violation's workload, or Finding::about().
+    std::optional<std::size_t> bound{};  // An index into Expect::metrics.
     NamedSubject subject{};
 
     // Keeps one cause of each name. One that fails the run comes first.

@@ -44,13 +44,13 @@ void see_election(check::Fact const& fact, std::string& last_candidacy, Evidence
 }
 
 LocatedViolation& add_unreached(std::string const& name, std::string const& case_name,
-                                std::vector<ExpectationResult::Shortfall> places,
-                                RunResult const& result, Detection& detection)
+                                std::vector<Shortfall> places, RunResult const& result,
+                                Detection& detection)
 {
     LocatedViolation& unreached = detection.violations.emplace_back();
     unreached.violation.name = name;
     places.resize(std::clamp<std::size_t>(places.size(), 1, 100));
-    for (ExpectationResult::Shortfall const& place : places) {
+    for (Shortfall const& place : places) {
         check::Violation& one = unreached.cases.emplace_back();
         one.name = case_name;
         one.time = result.end;
@@ -78,9 +78,11 @@ std::vector<TopicPartition> partitions_used_by(NamedSubject const& subject, RunR
     return used;
 }
 
-bool is_unreached(ExpectationResult const& state)
+bool is_unreached(Finding const& finding)
 {
-    return !state.held && (state.bound || !state.shortfalls.empty());
+    if (finding.is_notice())
+        return !finding.is_allowed() && !finding.shortfalls.empty();
+    return finding.is_unmet() && (finding.bound || !finding.shortfalls.empty());
 }
 
 RunResult repeat_run(Cluster& cluster, FailedRun const& run,
@@ -96,20 +98,17 @@ RunResult repeat_run(Cluster& cluster, FailedRun const& run,
 Detection violations_in(RunResult const& result, Cluster& cluster)
 {
     Detection detection{.cut_short = !result.inconclusive_because.empty()};
-    for (check::Violation const& violation : result.violations)
+    for (check::Violation const& violation : cluster.violations())
         detection.violations.push_back({violation, partition_name(violation, cluster.names()),
                                         cluster.verdicts().cases_of(violation)});
-    for (ExpectationResult const& state : result.expectations)
-        if (is_unreached(state))
-            add_unreached(state.name,
-                          state.bound ? cluster.scenario().expect.metrics[*state.bound].metric
-                                      : state.name,
-                          state.shortfalls, result, detection)
-                .bound = state.bound;
-    for (Notice const& notice : result.notices)
-        if (!notice.expected && !notice.shortfalls.empty())
-            add_unreached(notice.name, notice.name, notice.shortfalls, result, detection)
-                .violation.subject.workload = notice.about;
+    for (Finding const& state : std::views::filter(result.findings, is_unreached)) {
+        LocatedViolation& unreached = add_unreached(
+            state.name,
+            state.bound ? cluster.scenario().expect.metrics[*state.bound].metric : state.name,
+            state.shortfalls, result, detection);
+        unreached.bound = state.bound;
+        unreached.violation.subject.workload = state.about();
+    }
     return detection;
 }
 
@@ -168,12 +167,8 @@ bool incident_explains(Incident const& incident, std::string const& invariant,
 std::vector<std::string> unreached_states(RunResult const& result)
 {
     std::vector<std::string> names;
-    for (ExpectationResult const& state : result.expectations)
-        if (is_unreached(state))
-            names.push_back(state.name);
-    for (Notice const& notice : result.notices)
-        if (!notice.expected && !notice.shortfalls.empty())
-            names.push_back(notice.name);
+    for (Finding const& state : std::views::filter(result.findings, is_unreached))
+        names.push_back(state.name);
     return names;
 }
 
@@ -352,8 +347,9 @@ Detection IncidentWatch::finish(RunResult const& result)
     detection.evidence = std::move(all.evidence);
     detection.names = cluster_.names();
     for (LocatedViolation& found : detection.violations) {
-        found.subject = failure_subject(found.violation, topic_of_partition(found.partition),
-                                        result, cluster_.scenario());
+        found.subject =
+            failure_subject(found.violation.subject, topic_of_partition(found.partition), result,
+                            cluster_.scenario());
         if (has_trait(found.violation.name, Law::failed_work))
             found.used = partitions_used_by(found.subject, result, cluster_.scenario());
     }

@@ -8,8 +8,7 @@ namespace odradek::kafka::explain {
 Attribution const* attribution_of(Finding const& finding,
                                   std::vector<Attribution> const& attributions)
 {
-    if (finding.source == Finding::Source::balance ||
-        finding.source == Finding::Source::count_limit)
+    if (!finding.is_violation() && !finding.is_expectation() && !finding.is_notice())
         return nullptr;
     // A final state sums up all groups.
     for (Attribution const& found : attributions)
@@ -20,27 +19,16 @@ Attribution const* attribution_of(Finding const& finding,
     return nullptr;
 }
 
-void set_cause(Finding& finding, Cause cause)
+void set_attribution(Finding& finding, Attribution found)
 {
-    finding.cause = cause.name;
-    finding.settings = cause.settings;
-    finding.attribution = std::make_shared<Attribution const>(
-        Attribution{finding.name, finding.partition, std::move(cause)});
+    finding.cause = found.cause.name;
+    finding.settings = found.cause.settings;
+    finding.attribution = std::make_shared<Attribution const>(std::move(found));
 }
 
-Findings findings_with_causes(RunResult const& result, std::vector<std::string> const& partitions,
-                              std::vector<Attribution> const& attributions)
+void set_cause(Finding& finding, Cause cause)
 {
-    Findings findings = list_findings(result, partitions);
-    for (Finding& finding : findings)
-        if (Attribution const* const found = attribution_of(finding, attributions)) {
-            finding.cause = found->cause.name;
-            finding.settings = found->cause.settings;
-            finding.attribution = std::make_shared<Attribution const>(*found);
-        } else if (!finding.cause.empty()) {
-            set_cause(finding, named_cause(finding.cause));
-        }
-    return findings;
+    set_attribution(finding, Attribution{finding.name, finding.partition, std::move(cause)});
 }
 
 Findings split_by_cause(Findings const& findings)

@@ -5,13 +5,10 @@
 #include <vector>
 
 #include "model/causes/cause.h"
+#include "model/causes/same_finding.h"
 #include "model/cluster/findings/finding_list.h"
 
 namespace odradek::kafka::explain {
-
-// Like list_findings(). `attributions` are those that a search for causes has found, if any.
-Findings findings_with_causes(RunResult const& result, std::vector<std::string> const& partitions,
-                              std::vector<Attribution> const& attributions);
 
 // Null if none of them explains the finding.
 Attribution const* attribution_of(Finding const& finding,
@@ -22,5 +19,6 @@ Attribution const* attribution_of(Finding const& finding,
 Findings split_by_cause(Findings const& findings);
 
 void set_cause(Finding& finding, Cause cause);
+void set_attribution(Finding& finding, Attribution found);
 
 }  // namespace odradek::kafka::explain

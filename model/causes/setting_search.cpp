@@ -26,6 +26,7 @@ constexpr std::size_t max_reruns_for_places = 32;
 
 struct SearchedFailure : Attribution {
     FindingKey key{};
+    bool is_violation{false};
 };
 
 // For each distinct key and value, the indexes of the settings that have it.
@@ -58,12 +59,11 @@ std::string setting_summary(UserSetting const& setting, std::string const& where
 class SettingSearch {
 public:
     SettingSearch(std::vector<UserSetting> settings, FailedRun const& run, RunResult const& result,
-                  std::vector<std::string> const& partitions,
                   std::function<bool()> const& interrupted, SettingTrials::Effect has_effect = {})
         : scenario_(*run.scenario),
           settings_(std::move(settings)),
           places_(places_by_value(settings_)),
-          trials_(run, result, partitions, {settings_.begin(), settings_.end()}, interrupted,
+          trials_(run, result, {settings_.begin(), settings_.end()}, interrupted,
                   std::move(has_effect))
     {
     }
@@ -80,7 +80,7 @@ public:
             known->second = search(known->first, false);
             // Deliberate settings can cost time or availability, but never break a guarantee.
             if (known->second.empty() &&
-                (!failure.violation || failure.key.kind == FindingKind::property ||
+                (!failure.is_violation || failure.key.kind == FindingKind::property ||
                  has_trait(failure.invariant, Law::failed_work)))
                 known->second = search(known->first, true);
         }
@@ -267,34 +267,21 @@ private:
         slow_trials_;
 };
 
-Notice* notice_of_failure(Attribution const& failure, RunResult& result)
-{
-    for (Notice& notice : result.notices)
-        if (!failure.violation && notice.name == failure.invariant && notice.about == failure.owner)
-            return &notice;
-    return nullptr;
-}
-
-SearchedFailure searched_failure(Finding const& finding, RunResult& result,
+SearchedFailure searched_failure(Finding const& finding, RunResult const& result,
                                  Scenario const& scenario)
 {
-    bool const is_violation = finding.source == Finding::Source::violation;
-    SearchedFailure failure{
-        {.invariant = finding.name,
-         .partition = finding.partition,
-         .group = finding.subject.group,
-         .count = finding.count,
-         .violation = is_violation ? std::optional{finding.index} : std::nullopt,
-         .owner = finding.subject.workload,
-         .bound = finding.bound},
-        finding.key()};
-    if (failure.violation)
-        failure.subject = failure_subject(result.violations[*failure.violation],
-                                          topic_of_partition(failure.partition), result, scenario);
-    else if (failure.bound)
+    SearchedFailure failure{{.invariant = finding.name,
+                             .partition = finding.partition,
+                             .group = finding.subject.group,
+                             .count = finding.count,
+                             .owner = finding.subject.workload,
+                             .bound = finding.bound},
+                            key_of(finding, Across::reruns),
+                            finding.is_violation()};
+    if (failure.bound)
         failure.subject.workload = scenario.expect.metrics[*failure.bound].workload;
-    else if (Notice const* const notice = notice_of_failure(failure, result))
-        failure.subject = failure_subject(*notice, scenario);
+    else if (!finding.is_expectation())
+        failure.subject = failure_subject(finding, result, scenario);
     return failure;
 }
 
@@ -314,59 +301,55 @@ exhausted_limits(Scenario const& scenario, RunResult const& result)
 }
 
 // The new causes come before those that the failure has.
-void add_attribution(Finding const& finding, SearchedFailure const& searched,
-                     std::vector<Cause> causes, RunResult& result,
-                     std::vector<Attribution>& attributions)
+void add_attribution(Finding& finding, SearchedFailure const& searched, std::vector<Cause> causes)
 {
     for (Cause& cause : causes) {
-        if (searched.violation || find_word(known_notices(), searched.invariant) != nullptr)
-            cause.reverted_for = searched.invariant;
+        if (finding.is_violation() || find_word(known_notices(), finding.name) != nullptr)
+            cause.reverted_for = finding.name;
         cause.limit_entry_to(searched.subject);
-        if (Notice* const notice = notice_of_failure(searched, result))
-            notice->what += fmt::format("; cause: {} (setting)", cause.name);
+        if (finding.is_notice())
+            finding.what += fmt::format("; cause: {} (setting)", cause.name);
     }
-    Attribution const* const known = attribution_of(finding, attributions);
-    if (known != nullptr)
-        std::ranges::copy(known->causes(), std::back_inserter(causes));
-    Attribution& failure = known != nullptr
-                               ? *(attributions.begin() + (known - attributions.data()))
-                               : attributions.emplace_back(searched);
+    Attribution failure = finding.attribution ? *finding.attribution : Attribution(searched);
+    if (finding.attribution)
+        causes.append_range(failure.causes());
     failure.cause = causes.front();
     failure.other_causes.assign(causes.begin() + 1, causes.end());
+    set_attribution(finding, std::move(failure));
 }
 
 }  // namespace
 
-void find_setting_causes(FailedRun const& run, std::vector<std::string> const& partitions,
-                         RunResult& result, std::vector<Attribution>& attributions,
+void find_setting_causes(FailedRun const& run, RunResult& result,
                          std::function<bool()> const& interrupted)
 {
     if (run.scenario->external || run.until || !result.inconclusive_because.empty())
         return;
-    Findings findings = deciding_findings(result, partitions);
+    std::vector<Finding*> findings;
+    for (Finding& finding : std::views::filter(result.findings, can_depend_on_settings))
+        findings.push_back(&finding);
     auto const search = [&](std::vector<UserSetting> settings, auto const& describe) {
         std::vector<SearchedFailure> failures;
-        for (Finding const& finding : findings)
-            failures.push_back(searched_failure(finding, result, *run.scenario));
-        auto causes = SettingSearch(std::move(settings), run, result, partitions, interrupted)
-                          .causes_of(failures);
+        for (Finding const* finding : findings)
+            failures.push_back(searched_failure(*finding, result, *run.scenario));
+        auto causes =
+            SettingSearch(std::move(settings), run, result, interrupted).causes_of(failures);
         for (std::size_t i = 0; i < failures.size(); ++i) {
             std::ranges::for_each(causes[i], describe);
             if (!causes[i].empty())
-                add_attribution(findings[i], failures[i], causes[i], result, attributions);
+                add_attribution(*findings[i], failures[i], causes[i]);
         }
     };
     // An overload triggers bugs, and makes safe settings look harmful. So it is tried first.
-    if (auto const limits = exhausted_limits(*run.scenario, result); !limits.first.empty())
+    if (auto const limits = exhausted_limits(*run.scenario, result);
+        !limits.first.empty() && !findings.empty())
         search(limits.first, [&](Cause& cause) {
             cause.title = "a resource is exhausted";
             cause.summary = limits.second.at(cause.name);
             cause.evidence = "the failure disappears with 16 times as much of that resource, with "
                              "this seed and with other seeds or timings that fail";
         });
-    std::erase_if(findings, [&](Finding const& finding) {
-        return attribution_of(finding, attributions) != nullptr;
-    });
+    std::erase_if(findings, [](Finding const* finding) { return finding->attribution != nullptr; });
     if (!findings.empty())
         search(user_settings(*run.scenario), [](Cause const&) {});
 }
@@ -375,7 +358,7 @@ std::vector<Cause> settings_behind(std::function<bool(RunResult const&)> const& 
                                    FailedRun const& run, RunResult const& result,
                                    std::function<bool()> const& interrupted)
 {
-    return SettingSearch(user_settings(*run.scenario), run, result, {}, interrupted, has_effect)
+    return SettingSearch(user_settings(*run.scenario), run, result, interrupted, has_effect)
         .causes_of({SearchedFailure{}})
         .front();
 }

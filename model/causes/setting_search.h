@@ -11,10 +11,8 @@
 
 namespace odradek::kafka::explain {
 
-// Adds to `attributions`, and never changes the verdict. `partitions` has the partition_name() of
-// each violation.
-void find_setting_causes(FailedRun const& run, std::vector<std::string> const& partitions,
-                         RunResult& result, std::vector<Attribution>& attributions,
+// Adds to the causes of the findings, and never changes the verdict.
+void find_setting_causes(FailedRun const& run, RunResult& result,
                          std::function<bool()> const& interrupted);
 
 // The settings behind an effect that `result` has, although it need not fail the run.

@@ -8,6 +8,7 @@
 
 #include "model/cluster/cluster.h"
 #include "model/cluster/findings/finding_list.h"
+#include "model/cluster/outcome/file_doubts.h"
 #include "model/cluster/storage_check.h"
 
 namespace odradek::kafka::explain {
@@ -38,19 +39,14 @@ TrialsBySeed& cached_trials(std::shared_ptr<Scenario const> const& scenario)
 
 }  // namespace
 
-Findings deciding_findings(RunResult const& result, std::vector<std::string> const& partitions)
+bool can_depend_on_settings(Finding const& finding)
 {
-    Findings findings = list_findings(result, partitions);
-    std::erase_if(findings, [](Finding const& finding) {
-        return finding.is_allowed() || finding.name == storage_mismatch ||
-               !(finding.is_expectation() || finding.source == Finding::Source::violation ||
-                 finding.source == Finding::Source::notice);
-    });
-    return findings;
+    return finding.is_problem() && !finding.is_allowed() && finding.name != storage_mismatch &&
+           !is_doubt_of_file(finding.name) &&
+           (finding.is_expectation() || finding.is_violation() || finding.is_notice());
 }
 
 SettingTrials::SettingTrials(FailedRun const& run, RunResult const& result,
-                             std::vector<std::string> const& partitions,
                              std::vector<Change> reverts, std::function<bool()> const& interrupted,
                              Effect has_effect)
     : run_(run),
@@ -60,19 +56,18 @@ SettingTrials::SettingTrials(FailedRun const& run, RunResult const& result,
                   std::bind_front(&SettingTrials::simulate, this)),
       run_events_(result.events)
 {
-    experiment_.add_outcome({}, 0, trial_of(result, partitions));
+    experiment_.add_outcome({}, 0, trial_of(result));
 }
 
-SettingTrial SettingTrials::trial_of(RunResult const& result,
-                                     std::vector<std::string> const& partitions) const
+SettingTrial SettingTrials::trial_of(RunResult const& result) const
 {
     SettingTrial trial;
     if (has_effect_ && has_effect_(result))
         trial.failures.emplace();
-    for (Finding const& failure : deciding_findings(result, partitions)) {
-        trial.failures.insert(failure.key());
+    for (Finding const& failure : std::views::filter(result.findings, can_depend_on_settings)) {
+        trial.failures.insert(key_of(failure, Across::reruns));
         if (failure.source != Finding::Source::violation)
-            trial.obstacles.insert(failure.key());
+            trial.obstacles.insert(key_of(failure, Across::reruns));
     }
     for (check::Account const& account : result.accounts) {
         trial.work += account.inputs.succeeded();
@@ -105,10 +100,7 @@ std::optional<SettingTrial> SettingTrials::simulate(Scenario scenario, int varia
         RunResult const result = cluster.stop("interrupted");
         if (!result.inconclusive_because.empty() || events_ >= max_setting_events)
             return {};
-        std::vector<std::string> partitions;
-        for (check::Violation const& violation : result.violations)
-            partitions.push_back(partition_name(violation, cluster.names()));
-        SettingTrial trial = trial_of(result, partitions);
+        SettingTrial trial = trial_of(result);
         trial.events = events_ - before;
         return trial;
     } catch (std::exception const&) {

@@ -11,12 +11,13 @@
 
 #include "model/causes/attribution.h"
 #include "model/causes/experiment.h"
+#include "model/causes/same_finding.h"
 #include "model/cluster/result.h"
 
 namespace odradek::kafka::explain {
 
-// The findings that keep a run from passing, and that a setting can explain. They have no causes.
-Findings deciding_findings(RunResult const& result, std::vector<std::string> const& partitions);
+// Whether the finding keeps a run from passing, and a setting can explain it.
+bool can_depend_on_settings(Finding const& finding);
 
 struct SettingTrial {
     std::set<FindingKey> failures;
@@ -32,8 +33,7 @@ public:
     using Effect = std::function<bool(RunResult const&)>;
 
     // `has_effect` can be empty. It counts as a failure with an empty FindingKey.
-    SettingTrials(FailedRun const& run, RunResult const& result,
-                  std::vector<std::string> const& partitions, std::vector<Change> reverts,
+    SettingTrials(FailedRun const& run, RunResult const& result, std::vector<Change> reverts,
                   std::function<bool()> const& interrupted, Effect has_effect);
     SettingTrials(SettingTrials const&) = delete;
     SettingTrials& operator=(SettingTrials const&) = delete;
@@ -54,8 +54,7 @@ public:
     int lower_failing_seed(FindingKey const& failure);
 
 private:
-    SettingTrial trial_of(RunResult const& result,
-                          std::vector<std::string> const& partitions) const;
+    SettingTrial trial_of(RunResult const& result) const;
     std::uint64_t seed_of(int variation) const;
     std::optional<SettingTrial> simulate(Scenario scenario, int variation);
 

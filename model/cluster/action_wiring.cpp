@@ -30,7 +30,8 @@ void Cluster::Actions::process_changed(WorldEvent::Kind kind, NodeId node)
     if (kind == WorldEvent::Kind::power_lost) {
         ++cluster_.result_.power_losses;
         cluster_.parts_->budget.lost_power(node);
-    } else if (kind == WorldEvent::Kind::process_crashed)
+    }
+    if (kind != WorldEvent::Kind::process_started)
         if (auto const client = cluster_.roster_.client_number(node))
             cluster_.parts_->figures.gone(cluster_.now(), *client);
     if (kind != WorldEvent::Kind::process_started)

@@ -318,6 +318,7 @@ void Cluster::begin()
         parts_->figures.begin_open_ended_looks();
     else if (has_group(*scenario_) || scenario_->cluster.has_machines())
         parts_->figures.begin_looks(end_ - zero);
+    parts_->figures.plan_stops(*scenario_);
     parts_->backlogs.begin(situation());
     if (measures_reading(*scenario_))
         parts_->figures.measure_reading(scenario_->start_date());

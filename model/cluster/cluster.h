@@ -262,6 +262,7 @@ private:
     void tell_unheard();
     void give_observations(NodeId node);
     void happened(WorldEvent const& event);
+    void pass_event(Observation const& event);  // To the conditions and the counts.
     void check_conditions();
     void start_admin_when_ready();
     void tell(std::string node, std::string what, std::vector<sim::Note> const& notes);

@@ -25,6 +25,7 @@ struct Deed {
     std::vector<NodeId> impaired{};           // The servers that cannot work while the fault lasts.
     bool reached_healing{false};              // Only the final healing ended the fault.
     std::optional<sim::Instant> responded{};  // When its last admin request had its response.
+    bool had_effect{true};  // False if it found nothing to change, such as no running process.
 };
 
 // An action in the scenario's terms: "crash rack:az1".

@@ -95,7 +95,7 @@ public:
     {
     }
 
-    std::vector<Notice> notices()
+    Findings notices()
     {
         for (Topic const& topic : scenario_.topics)
             topics_[topic.name] = {topic.partitions, topic.replication_factor};
@@ -131,20 +131,20 @@ private:
         for (auto const& [index, doubt] : std::views::enumerate(scenario_.doubts))
             if (concerns_run(doubt.scope))
                 notices_.push_back(
-                    {"scenario-in-doubt", fmt::format("/doubts/{}", index),
-                     fmt::format("{}; or correct the scenario, and delete /doubts/{}", doubt.reason,
-                                 index),
-                     true});
+                    Finding::doubt("scenario-in-doubt", fmt::format("/doubts/{}", index),
+                                   fmt::format("{}; or correct the scenario, and delete /doubts/{}",
+                                               doubt.reason, index)));
     }
 
     void add_difference(std::string about, std::string const& text, VerdictImpact impact)
     {
-        Notice notice{"model-differs", std::move(about), "the model differs from Kafka: " + text,
-                      impact.scope() && concerns_run(*impact.scope())};
-        if (notice.untried && !impact.text().empty())
+        Finding notice = Finding::notice("model-differs", std::move(about),
+                                         "the model differs from Kafka: " + text,
+                                         impact.scope() && concerns_run(*impact.scope()));
+        if (notice.is_doubt() && !impact.text().empty())
             notice.what += fmt::format("; {}", impact.text());
         if (std::none_of(notices_.begin(), notices_.end(),
-                         [&](Notice const& known) { return known.what == notice.what; }))
+                         [&](Finding const& known) { return known.what == notice.what; }))
             notices_.push_back(std::move(notice));
     }
 
@@ -240,16 +240,16 @@ private:
         if (std::count(names.begin(), names.end(), name) < 2)
             return;
         if (history.deleted)
-            notices_.push_back(
-                {"topic-recreated", name,
-                 fmt::format(
-                     "topic {} was deleted at {}, but a client recreated it "
-                     "(auto.create.topics.enable): its partition count is now {}{}, and "
-                     "its replication factor {}{}",
-                     name, to_string(*history.deleted), topic->partition_count(),
-                     instead_of_text(history.partitions, topic->partition_count()),
-                     topic->partition(0).replicas.size(),
-                     instead_of_text(history.replicas, std::ssize(topic->partition(0).replicas)))});
+            notices_.push_back(Finding::note(
+                "topic-recreated", name,
+                fmt::format(
+                    "topic {} was deleted at {}, but a client recreated it "
+                    "(auto.create.topics.enable): its partition count is now {}{}, and "
+                    "its replication factor {}{}",
+                    name, to_string(*history.deleted), topic->partition_count(),
+                    instead_of_text(history.partitions, topic->partition_count()),
+                    topic->partition(0).replicas.size(),
+                    instead_of_text(history.replicas, std::ssize(topic->partition(0).replicas)))));
         for (Workload const& workload : scenario_.workloads) {
             if (!subscribes_or_produces(workload, name))
                 continue;
@@ -287,9 +287,9 @@ private:
                 "share groups retry state writes and fail pending commits as in Kafka 4.4",
                 VerdictImpact::harmless(
                     "a commit that fails or is retried leads to a redelivery in both"));
-        for (Notice const& incident : run_history_.incidents.notices())
+        for (Finding const& incident : run_history_.incidents.notices())
             if (scenario_.cluster.zookeeper && incident.name == "server-halted" &&
-                incident.about.starts_with("controller"))
+                incident.about().starts_with("controller"))
                 add_difference(
                     "migrate",
                     "a controller that halts during a migration is restarted, and "
@@ -306,10 +306,11 @@ private:
                 kinds.insert(uncompared_fault_kind(step.action));
         kinds.erase("");
         if (!kinds.empty())
-            notices_.push_back({"fault-not-compared", "",
-                                fmt::format("a violation followed a kind of fault that was never "
-                                            "compared with real Kafka: {}",
-                                            fmt::join(kinds, "; "))});
+            notices_.push_back(
+                Finding::note("fault-not-compared", "",
+                              fmt::format("a violation followed a kind of fault that was never "
+                                          "compared with real Kafka: {}",
+                                          fmt::join(kinds, "; "))));
     }
 
     void review_performance()
@@ -328,12 +329,12 @@ private:
     Situation const& cluster_;
     Scenario const& scenario_;
     std::map<std::string, TopicHistory> topics_;
-    std::vector<Notice> notices_;
+    Findings notices_;
 };
 
 }  // namespace
 
-std::vector<Notice> difference_notices(RunHistory const& run_history, Situation const& cluster)
+Findings difference_notices(RunHistory const& run_history, Situation const& cluster)
 {
     return DifferenceReview(run_history, cluster).notices();
 }

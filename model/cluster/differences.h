@@ -8,6 +8,6 @@
 
 namespace odradek::kafka {
 
-std::vector<Notice> difference_notices(RunHistory const& run_history, Situation const& cluster);
+Findings difference_notices(RunHistory const& run_history, Situation const& cluster);
 
 }  // namespace odradek::kafka

@@ -143,7 +143,6 @@ void Cluster::collect_results(check::ClusterEnd const& end)
     result_.end = now();
     result_.messages = engine_->network().messages_sent();
     result_.bytes_on_the_wire = engine_->network().bytes_sent();
-    result_.violations = judges().violations();
     result_.properties = judges().properties();
     result_.groups = parts_->figures.groups().results(now());
     result_.clients = client_results(cluster, parts_->figures.reading());
@@ -214,7 +213,7 @@ void Cluster::finish(check::ClusterEnd const& end)
         if (gateway_) {
             gateway_->check_end(end, names_, judges().verdicts());
             ExternalResult external;
-            std::vector<Notice> unused;
+            Findings unused;
             gateway_->describe(external, unused);
             result_.accounts = gateway_->accounts(
                 fault_periods_of_programs(*scenario_, deeds(), heal_time_, &external.usage),
@@ -227,7 +226,7 @@ void Cluster::finish(check::ClusterEnd const& end)
         ensure_sends_add_up(judges().send_outcomes(), result_);
         for (check::Account const& account : judges().consumer_accounts())
             result_.accounts.push_back(account);
-        result_.notices =
+        result_.findings =
             notices_of({parts_->steps, parts_->request_faults, parts_->operators, parts_->incidents,
                         parts_->saturation, judges(), parts_->figures.limits()},
                        result_, cluster);
@@ -237,7 +236,7 @@ void Cluster::finish(check::ClusterEnd const& end)
     parts_->saturation.add_exhausted(cluster, result_.exhausted);
     if (gateway_) {
         result_.external = {std::min(settle_begin_, now()) - sim::Instant{}, {}};
-        gateway_->describe(*result_.external, result_.notices);
+        gateway_->describe(*result_.external, result_.findings);
     }
     for (auto const& monitor : parts_->figures.monitors())
         monitor->report(end, cluster, judges(), result_);
@@ -249,21 +248,23 @@ void Cluster::finish(check::ClusterEnd const& end)
     sim::Duration const duration = std::min(heal_time_, now()) - sim::Instant{};
     if (result_.inconclusive_because.empty())
         close_accounts({*scenario_, deeds(), duration}, end, judges(), result_);
+    add_violations(judges().violations(), names_, result_);
     if (parts_->delays) {
         result_.delays =
             parts_->delays->finish(result_.accounts, cluster, parts_->links, parts_->steps);
         if (result_.inconclusive_because.empty() && !gateway_)
-            add_imbalance_notices(result_, cluster, result_.notices);
+            add_imbalance_notices(result_, cluster, result_.findings);
         if (result_.inconclusive_because.empty())
-            add_marker_notices(end, cluster, result_.notices);
+            add_marker_notices(end, cluster, result_.findings);
     }
     if (result_.inconclusive_because.empty() && !gateway_)
         add_arrival_notices(result_);
-    result_.balance = balance_of({*scenario_, deeds(), duration, lasting_backlogs()}, result_);
+    result_.findings.append_range(
+        balance_of({*scenario_, deeds(), duration, lasting_backlogs()}, result_));
     if (result_.inconclusive_because.empty())
         result_.steps = step_results(parts_->steps, result_);
     parts_->extension.report(cluster, result_);
-    parts_->properties.report(*this, result_);
+    parts_->properties.report(*this, parts_->figures, result_);
     auto const read = [&](MetricBound const& bound) {
         return final_reading(bound, cluster, parts_->figures, result_.clients);
     };
@@ -272,7 +273,7 @@ void Cluster::finish(check::ClusterEnd const& end)
     Situation const as_run{extended ? *extended : *scenario_, cluster.engine, roster_, names_,
                            cluster.processes};
     check_run_expectations(parts_->steps.watches, parts_->measures.judge(read), end, as_run,
-                           judges(), result_);
+                           parts_->figures.groups(), judges(), result_);
     if (parts_->storage_check) {
         unmount_disks();
         parts_->storage_check->finish(cluster, result_);

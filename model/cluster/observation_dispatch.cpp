@@ -224,6 +224,9 @@ void Cluster::keep_halt(NodeId node)
 {
     ++result_.process_halts;
     parts_->incidents.halted(node, situation());
+    parts_->speaker = node;
+    pass_event(WorldEvent{WorldEvent::Kind::process_crashed, name(node), broker_id(node)});
+    check_conditions();
 }
 
 // Dispatches the observations that the node emitted in the last event.
@@ -282,7 +285,7 @@ void Cluster::give_observations(NodeId node)
             record_rejection(rejection->error, rejection->partition.topic, situation(),
                              parts.figures.limits());
         if (!gateway_ || !parts.figures.observe_external(time, observation, names_))
-            parts.figures.see(time, observation, result_);
+            parts.figures.see(time, observation);
         parts.backlogs.observe(observation);
         parts.availability.see(time, observation);
         if (parts.delays)
@@ -297,11 +300,9 @@ void Cluster::give_observations(NodeId node)
         if (ear_.of_facts)
             ear_.of_facts(
                 {time, engine_->last().event.seq, &engine_->name_of_node(node), observation});
-        parts.steps.watches.see(observation, names_);
-        if (!parts.properties.empty())
-            parts.properties.see(observation, names_);
-        if (parts.ambushes.any())
-            parts.ambushes.see(observation, names_, time);
+        pass_event(observation);
+        for (Observation const& event : parts.derived.derive(time, observation))
+            pass_event(event);
     }
     if (changes_gauges)
         parts.measures.follow_metadata(
@@ -321,10 +322,18 @@ void Cluster::happened(WorldEvent const& event)
         parts_->availability.has_controller(now(),
                                             situation().controllers().has_working_controller());
     }
-    parts_->steps.watches.see(event);
-    parts_->properties.see(event);
-    parts_->ambushes.see(event, now());
+    pass_event(event);
     check_conditions();
+}
+
+void Cluster::pass_event(Observation const& event)
+{
+    count_event(event, result_);
+    parts_->steps.watches.see(event, names_);
+    if (!parts_->properties.empty())
+        parts_->properties.see(event, names_);
+    if (parts_->ambushes.any())
+        parts_->ambushes.see(event, names_, now());
 }
 
 void Cluster::check_conditions()
@@ -333,10 +342,10 @@ void Cluster::check_conditions()
         parts_->properties.check(*this, now());
     if (parts_->ambushes.any())
         parts_->ambushes.spring(engine_->agenda(), engine_->chance(), parts_->steps.script,
-                                parts_->speaker, metrics());
+                                {roster_, parts_->speaker}, metrics());
     if (!parts_->steps.watches.is_quiet())
-        parts_->steps.watches.check(engine_->agenda(), parts_->steps.script, parts_->speaker,
-                                    metrics());
+        parts_->steps.watches.check(engine_->agenda(), parts_->steps.script,
+                                    {roster_, parts_->speaker}, metrics());
 }
 
 void Cluster::start_admin_when_ready()

@@ -23,6 +23,7 @@
 #include "model/cluster/outcome/settle_extension.h"
 #include "model/cluster/process.h"
 #include "model/cluster/repeated_facts.h"
+#include "model/cluster/steps/derived_events.h"
 #include "model/cluster/steps/operator.h"
 #include "model/cluster/steps/property_monitor.h"
 #include "model/cluster/storage_check.h"
@@ -63,8 +64,9 @@ struct Cluster::Parts {
     std::uint64_t metadata_turn{1};  // Incremented whenever the metadata may have changed.
     std::optional<NodeId> active_controller;  // The last known active controller.
     Offset metadata_reported_until{0};  // Metadata records below this offset were already reported.
-    DuplicateObservations duplicates;   // With ZooKeeper.
-    std::optional<NodeId> speaker;      // The process whose observations are being dispatched.
+    DerivedEvents derived;
+    DuplicateObservations duplicates;  // With ZooKeeper.
+    std::optional<NodeId> speaker;     // The process whose observations are being dispatched.
     RecoveryWatch recovery;
     std::optional<StorageCheck> storage_check;
 };

@@ -25,37 +25,6 @@
 
 namespace odradek::kafka {
 
-// How one thing that the scenario expects came out.
-struct ExpectationResult {
-    enum class Kind : std::uint8_t { allow, require, sometimes, metric, final_state } kind{};
-    std::string name;  // "lost-write", "isr-full", "produce.ack.latency p99 <= 15 s".
-    bool held{true};
-    std::string detail;                  // What was found, in words: "412 times", "p99 was 20 s".
-    bool vacuous{false};                 // It holds because there was nothing to look at.
-    std::optional<Quantity> measured{};  // Of a bound; nothing: there was nothing to measure.
-    std::optional<std::size_t> bound{};  // Its place in expect.metrics.
-    std::string partition{};             // In which an end state is not reached: "orders-0".
-    // A place where the cluster is not in the expected state. Both empty: the whole cluster.
-    struct Shortfall {
-        std::string partition;
-        std::string group;  // Also a reader outside any group: "audit[0]".
-    };
-    std::vector<Shortfall> shortfalls{};  // Of a failed final state.
-};
-
-// What "ok" alone would hide: something that the scenario set up and that did not happen, or
-// records that somebody never got.
-struct Notice {
-    std::string name;     // "topic-not-created"; those that decide are known_notices().
-    std::string about;    // The topic, workload or group: "orders"; empty: a step.
-    std::string what;     // One sentence, with the cause.
-    bool untried{false};  // What the scenario wanted to try was not tried: the run is inconclusive,
-    bool expected{false};  // unless the scenario allows or requires it.
-    std::vector<ExpectationResult::Shortfall> shortfalls{};  // Of `not-recovered`.
-    MessageParts parts{};                                    // Of `what`.
-    std::optional<std::uint32_t> step{};                     // The step that did not run or finish.
-};
-
 // How fast records came to a consumer, and how old they were then.
 struct ReadingResult {
     std::uint64_t records{0};
@@ -316,20 +285,16 @@ struct RunResult {
     sim::Instant end;
     sim::Duration settle_extension{};  // The time that the run continued after `run.settle`.
 
-    // Violations that the scenario neither allows nor requires come first.
-    std::vector<check::Violation> violations;
-    std::vector<bool> expected;  // By violation: allowed or required.
-    std::vector<ExpectationResult> expectations;
+    // Violations, expectations, the balance and notices, in that order (findings/finding_list.h).
+    Findings findings;
     std::vector<sim::Property> properties;
     std::optional<check::RecordAccount> records;  // Nothing: the run did not reach its end.
     std::vector<check::Account> accounts;
-    Findings balance;  // Only a part of the findings; see findings/finding_list.h.
     std::shared_ptr<DelayAccount const> delays;  // Null without Cluster::track_delays().
     std::vector<ClientResult> clients;
     std::vector<ClientErrorResult> client_errors;
     std::vector<PartitionResult> partitions;
     std::vector<GroupResult> groups;
-    std::vector<Notice> notices;  // Those that decide come first.
     std::optional<ExternalResult> external;  // Only if the run served external clients.
     AvailabilityResult availability;
     std::vector<StepResult> steps;

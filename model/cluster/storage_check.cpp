@@ -12,7 +12,7 @@
 
 namespace odradek::kafka {
 
-static Notice untested_plugin_notice(sim::PluginStorage const& plugin)
+static Finding untested_plugin_notice(sim::PluginStorage const& plugin)
 {
     std::string text = fmt::format("backend {} was not tested for ", plugin.name());
     if (std::vector<std::string_view> const unused = plugin.unused_functions(); !unused.empty())
@@ -20,7 +20,7 @@ static Notice untested_plugin_notice(sim::PluginStorage const& plugin)
     text += plugin.is_reopenable()
                 ? "durability; use `odradek storage verify --backend plugin:LIB`"
                 : "durability, paths and leftover files, which need its reopen and list functions";
-    return {"backend-untested", "", text};
+    return Finding::note("backend-untested", "", text);
 }
 
 void StorageCheck::read_host(sim::HostId host, Situation const& cluster)
@@ -85,11 +85,10 @@ void StorageCheck::finish(Situation const& cluster, RunResult& result)
     note_mismatch("at the end of the run", cluster);
     result.sections.push_back(section());
     if (violation_) {
-        result.violations.push_back(*violation_);
-        result.expected.push_back(false);
+        add_violations({*violation_}, cluster.names, result);
         decide_verdict(result);
     } else if (auto const* const plugin = dynamic_cast<sim::PluginStorage const*>(storage_)) {
-        result.notices.push_back(untested_plugin_notice(*plugin));
+        result.findings.push_back(untested_plugin_notice(*plugin));
     }
 }
 

@@ -387,6 +387,7 @@ struct Step {
     Trigger trigger;
     Action action;
     Source source;
+    bool optional{false};  // It need not take effect in any run.
 
     bool operator==(Step const&) const = default;
 };

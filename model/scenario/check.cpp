@@ -12,6 +12,7 @@
 #include "model/scenario/checks/check_labels.h"
 #include "model/scenario/checks/check_scaling.h"
 #include "model/scenario/checks/check_unused_fields.h"
+#include "model/scenario/conditions/check_conditions.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/selector.h"
@@ -38,6 +39,7 @@ void Decoder::check_all()
     check_programs();
     check_sizes();
     check_expectation_labels(*this);
+    check_conditions(*this);
     check_scaling(*this, root_);
     resolve_stored_data(*this);
     check_unused_fields(*this);

@@ -213,6 +213,11 @@ void Decoder::warning(Node const& at, std::string message, std::string suggestio
                      std::move(suggestion));
 }
 
+void Decoder::doubt(Node const& at, std::string problem, std::string remedy)
+{
+    diagnostics_.doubt(at.place, at.pointer, std::move(problem), std::move(remedy));
+}
+
 void Decoder::not_simulated(Node const& at, std::string message, std::string suggestion)
 {
     diagnostics_.add(Severity::error, at.place, at.pointer, std::move(message),

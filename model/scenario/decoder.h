@@ -35,8 +35,11 @@ public:
     bool read(Fields& fields, Shape const& shape, void* object);
 
     // ---- Saying what is wrong.
+    bool has_errors() const { return diagnostics_.has_errors(); }
     void error(Node const& at, std::string message, std::string suggestion = {});
     void warning(Node const& at, std::string message, std::string suggestion = {});
+    // A warning that makes every run inconclusive: the value is dropped, or cannot take effect.
+    void doubt(Node const& at, std::string problem, std::string remedy);
     void not_simulated(Node const& at, std::string message, std::string suggestion = {});
     void key_error(Member const& member, std::string message, std::string suggestion = {});
     // `given`: where the configuration stands, or the workload that has none.
@@ -44,7 +47,10 @@ public:
 
     // ---- Checks that were added after the format's first release: compatibility.cpp.
     Severity severity_of_later_checks() const;
+    // An old file gets a doubt instead, because its run is not the one that it describes.
     void later_error(Node const& at, std::string message, std::string suggestion = {});
+    // An old file gets a warning instead, and its run shows how Kafka fails.
+    void later_setup_error(Node const& at, std::string message, std::string suggestion);
     // Turns the error about a value that was once accepted into a warning, and replaces the value
     // with the one to simulate (empty: ignore the key). False: nothing was changed.
     bool tolerate(ConfigProblem& problem, std::string& value) const;

@@ -1,6 +1,7 @@
 #include "model/scenario/diagnostics.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -8,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "model/scenario/input/passwords.h"
+#include "model/scenario/terms.h"
 #include "sim/trace/one_line.h"
 
 namespace odradek::kafka {
@@ -184,9 +186,40 @@ void Diagnostics::error(Place const& place, std::string pointer, std::string mes
     add(Severity::error, place, std::move(pointer), std::move(message), std::move(suggestion));
 }
 
+void Diagnostics::doubt(Place const& place, std::string pointer, std::string problem,
+                        std::string remedy)
+{
+    add(Severity::warning, place, std::move(pointer), std::move(problem), std::move(remedy));
+    entries_.back().diagnostic.is_doubt = true;
+}
+
+void Diagnostics::append_doubts(std::size_t from, std::vector<std::string>& texts) const
+{
+    for (Entry const& entry : entries_ | std::views::drop(from)) {
+        Diagnostic const& one = entry.diagnostic;
+        if (!one.is_doubt)
+            continue;
+        std::string text = sim::one_line(
+            fmt::format("{}{}{}{}{}",
+                        one.line > 0 ? place_text({one.file, one.line, one.column, {}}) + ": " : "",
+                        one.pointer.empty() ? "" : one.pointer + ": ", one.message,
+                        one.suggestion.empty() ? "" : "; ", one.suggestion));
+        if (!std::ranges::contains(texts, text))
+            texts.push_back(std::move(text));
+    }
+}
+
+std::string place_text(Source const& source)
+{
+    return source.line > 0
+               ? fmt::format("{}:{}:{}", sim::one_line(source.file), source.line, source.column)
+               : source.pointer;
+}
+
 void Diagnostics::add_left_out(Place const& place, Diagnostic const& error)
 {
-    add(Severity::warning, place, error.pointer, "ignored: " + error.message, error.suggestion);
+    doubt(place, error.pointer, "ignored: " + error.message,
+          error.suggestion.empty() ? "use the release that saved the run" : error.suggestion);
     entries_.back().diagnostic.left_out = true;
 }
 

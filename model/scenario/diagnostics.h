@@ -32,6 +32,7 @@ struct Diagnostic {
     std::string suggestion{};  // What would be right; may be empty.
     std::string source_line{};
     bool not_simulated{false};
+    bool is_doubt{false};  // A warning that makes every run inconclusive.
     bool left_out{false};  // Another release has written it, and this one runs without it.
     int cut{0};  // Characters of a long line that `source_line` leaves out at its beginning.
 
@@ -56,10 +57,15 @@ public:
              std::string suggestion = {}, bool not_simulated = false);
     void error(Place const& place, std::string pointer, std::string message,
                std::string suggestion = {});
-    // A warning, made of what would have been an error.
+    // A warning that also makes every run inconclusive; see Scenario::ignored.
+    void doubt(Place const& place, std::string pointer, std::string problem, std::string remedy);
+    // A doubt, made of what would have been an error.
     void add_left_out(Place const& place, Diagnostic const& error);
 
     bool has_errors() const;
+    std::size_t size() const { return entries_.size(); }
+    // Adds the doubts that have been raised since size() was `from`.
+    void append_doubts(std::size_t from, std::vector<std::string>& texts) const;
     std::string const& name_of(int text) const
     {
         return texts_[static_cast<std::size_t>(text)].name;

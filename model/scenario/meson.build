@@ -17,6 +17,7 @@ sources += files(
   'write.cpp',
 )
 subdir('checks')
+subdir('conditions')
 subdir('fields')
 subdir('input')
 subdir('properties')

@@ -314,7 +314,10 @@ ReadResult read_scenario(std::string_view text, std::string_view file_name,
             leave_out_unknown(*root, file_name, options, diagnostics);
         std::vector<Axis> const axes = read_sweep(*root, diagnostics);
         std::vector<std::size_t> at(axes.size(), 0);
+        IgnoredInput shared;
+        diagnostics.append_doubts(0, shared.texts);
         while (true) {
+            std::size_t const known = diagnostics.size();
             Node variant = *root;
             std::string name = options.exhibit + (options.with_fix ? "-fixed" : "");
             for (std::size_t i = 0; i < axes.size(); ++i) {
@@ -331,6 +334,8 @@ ReadResult read_scenario(std::string_view text, std::string_view file_name,
             if (!name.empty())
                 scenario.variant = name;
             scenario.assumptions = loader.assumptions;
+            scenario.ignored = shared;
+            diagnostics.append_doubts(known, scenario.ignored.texts);
             result.variants.push_back(std::move(scenario));
             // The next combination, the last axis turning fastest.
             std::size_t axis = axes.size();

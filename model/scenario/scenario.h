@@ -108,6 +108,8 @@ struct ReportedBrokerSpec {
     bool operator==(ReportedBrokerSpec const&) const = default;
 };
 
+inline constexpr std::int32_t first_controller_id = 3000;  // Of dedicated controllers.
+
 struct ClusterSpec {
     struct Controllers {
         ControllerMode mode{ControllerMode::kraft};
@@ -535,6 +537,7 @@ struct Chaos {
     std::optional<DurationSpec> rotate;  // Draw the subset anew after this long.
     std::vector<Fault> faults;
     Budget budget;
+    Source source{};
 
     bool operator==(Chaos const&) const = default;
 };
@@ -565,6 +568,7 @@ struct Sometimes {
     Condition when;
     std::int64_t min{1};
     Source source;
+    bool optional{false};  // No run has to reach it.
 
     bool operator==(Sometimes const&) const = default;
 };
@@ -657,6 +661,7 @@ struct Scenario {
     // (model/base/external/setup.h).
     std::shared_ptr<ExternalSetup const> external;
     Assumptions assumptions;
+    IgnoredInput ignored;
 
     // Defined in scenario.cpp: nearly every file hands scenarios on, and each would compile copies
     // of all that can stand in one.

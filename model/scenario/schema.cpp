@@ -12,6 +12,8 @@
 #include "model/base/switches/switches.h"
 #include "model/base/versions/version.h"
 #include "model/scenario/chaos_profiles.h"
+#include "model/scenario/conditions/event_table.h"
+#include "model/scenario/conditions/metric_table.h"
 #include "model/scenario/reader.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/verbs.h"
@@ -232,6 +234,48 @@ Node word_enum(std::vector<Word> const& words)
     return object_node({{"enum", std::move(names)}, {"enumDescriptions", std::move(docs)}});
 }
 
+Node event_field_schema(EventField const& field)
+{
+    Node values = array_node();
+    for (EventField::Choice const& choice : field.choices)
+        if (choice.need != Need::unsupported)
+            values.items.push_back(text_node(choice.name));
+    return object_node({{"name", text_node(std::string{field.name})},
+                        {"description", text_node(std::string{field.doc})},
+                        {"values", std::move(values)}});
+}
+
+// The manual reads these two lists, which have an entry for each name.
+Node events_schema()
+{
+    Node fields = array_node();
+    Node needs = array_node();
+    for (EventRow const& row : event_rows()) {
+        Node& own = fields.items.emplace_back(array_node());
+        for (EventField const& field : row.fields)
+            own.items.push_back(event_field_schema(field));
+        needs.items.push_back(text_node(std::string{need_text(row.need)}));
+    }
+    Node schema = word_enum(known_events());
+    member_named(schema, "x-fields") = std::move(fields);
+    member_named(schema, "x-needs") = std::move(needs);
+    return schema;
+}
+
+Node metrics_schema()
+{
+    Node labels = array_node();
+    Node needs = array_node();
+    for (MetricRow const& row : metric_rows()) {
+        labels.items.push_back(strings({row.labels.begin(), row.labels.end()}));
+        needs.items.push_back(text_node(std::string{need_text(row.need)}));
+    }
+    Node schema = word_enum(known_metrics());
+    member_named(schema, "x-labels") = std::move(labels);
+    member_named(schema, "x-needs") = std::move(needs);
+    return schema;
+}
+
 Node labels_schema(std::vector<Word> const& names)
 {
     return object_node({{"type", text_node("object")},
@@ -294,10 +338,10 @@ void add_names(Node& definitions)
     add("switch", object_node({{"enum", strings(switches)}}));
     add("feature", object_node({{"enum", strings(names_of(known_features()))}}));
     add("verb", word_enum(known_verbs()));
-    add("event", word_enum(known_events()));
+    add("event", events_schema());
     add("api", object_node({{"enum", strings(names_of(known_apis()))}}));
     add("where", labels_schema(known_event_fields()));
-    add("metric", word_enum(metric_words()));
+    add("metric", metrics_schema());
     add("labels", labels_schema(known_metric_labels()));
     add("violation", word_enum(known_violations()));
     add("finalState", word_enum(known_final_states()));

@@ -107,7 +107,6 @@ void report_value_problems(Decoder& decoder, Node const& config,
                            std::vector<ConfigProblem> const& problems);
 // The names that a verdict can report: anomalies, invariants and notices.
 std::vector<Word> const& known_violations();
-std::vector<Word> const& metric_words();
 // The names of all checks: invariants, anomalies, `expect.final` checks and metric bounds.
 std::vector<Word> const& known_judges();
 

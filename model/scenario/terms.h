@@ -32,6 +32,18 @@ struct Source {
     bool operator==(Source const&) const { return true; }
 };
 
+// "file:line:column", or else the pointer.
+std::string place_text(Source const& source);
+
+// The parts of a file that the reader dropped or replaced, or that cannot take effect. Each is a
+// sentence with its place and remedy, and makes every run inconclusive. Equal to every other, like
+// a Source.
+struct IgnoredInput {
+    std::vector<std::string> texts;
+
+    bool operator==(IgnoredInput const&) const { return true; }
+};
+
 // A probability in parts per billion, 0 to 1,000,000,000.
 struct Probability {
     std::int64_t ppb{0};
@@ -168,7 +180,7 @@ using Labels = std::map<std::string, std::string, std::less<>>;  // topic=orders
 struct Condition;
 
 struct EventCondition {
-    std::string event;      // From model/base/catalog/vocabulary.h.
+    std::string event;      // From conditions/event_table.h.
     Labels where;           // Field -> value as text; all must agree.
     std::int64_t count{1};  // Holds from the count-th matching event on.
 
@@ -176,7 +188,7 @@ struct EventCondition {
 };
 
 struct MetricCondition {
-    std::string metric;  // From model/base/catalog/vocabulary.h.
+    std::string metric;  // From conditions/metric_table.h.
     Labels labels;
     Comparison op{Comparison::equal};
     Quantity value;

@@ -138,6 +138,11 @@ def check_default_text(program, run):
     verdict = {"held": "ok", "violated": "VIOLATED"}.get(run["outcome"], run["outcome"])
     if verdict == "ok" and any(each["acceptance"] != "harmless" for each in run["findings"]):
         verdict = "harm"
+    # A random step can land where it has no effect.
+    if run["outcome"] in ("held", "expected") and any(
+            each["name"] in ("step-without-effect", "step-never-came", "chaos-idle")
+            for each in run["notices"]):
+        verdict = "inconclusive"
     yield from equal("summary verdict", text.splitlines()[2].split()[0], verdict)
     yield from check_record_figures(text, run)
     if len(text.splitlines()) > 24:

@@ -194,6 +194,19 @@ class Simulations(InFolder):
                 cluster.run_for("5s")
                 cluster.apply(CRASH)
 
+    def test_a_saved_run_passes_although_an_election_of_chaos_was_refused(self):
+        cluster = Simulation({
+            "version": 1, "name": "s", "run": {"kafka": "4.4", "duration": "20s"},
+            "cluster": {"brokers": {"count": 3}},
+            "topics": {"orders": {"partitions": 3, "replicationFactor": 3}},
+            "workloads": {"shop": {"type": "producer", "topic": "orders", "rate": "1/s"}},
+            "chaos": {"faults": [{"every": "4s", "do": "elect-leaders"}]}}, 1)
+        cluster.run_for(2)
+        cluster.apply({"do": "crash", "target": "broker:1", "for": "12s"})
+        cluster.finish().check()
+        cluster.save("saved.json")
+        Simulation("saved.json").finish().check()
+
     def test_mistakes_are_named_and_leave_the_simulation_usable(self):
         cluster = Simulation(SHOP)
         cluster.run_for(5)
@@ -248,6 +261,14 @@ class Simulations(InFolder):
         run = cluster.finish()
         self.assertEqual(run.outcome, "violated")
         self.assertNotIn("odradek run", run.text)
+
+    def test_a_drawn_step_may_have_no_effect(self):
+        cluster = Simulation(SHOP)
+        cluster.run_for(5)
+        for action in ("crash", "pause"):
+            cluster.apply({"do": action, "target": "broker:1", "for": "1s"})
+        run = cluster.finish()
+        self.assertTrue(run, run.text)
 
     def test_stored_data_is_not_listed(self):
         cluster = Simulation(SHOP, settings={

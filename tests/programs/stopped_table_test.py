@@ -25,6 +25,7 @@ class StoppedTable(Case):
 
     def finished_cells(self, code, stdout):
         document = json.loads((self.directory / "result.json").read_text())
+        (self.directory / "result.json").unlink()  # An interrupted command would not replace it.
         results = [cell["result"] for cell in document["variants"][0]["errorPaths"]["cells"]]
         self.assertEqual(document["exitCode"], code, stdout)
         self.assertNotIn("PASS", stdout)

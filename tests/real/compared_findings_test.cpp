@@ -36,12 +36,11 @@ static RealComparison clean_runs()
 static void violate(RunRecord& run, char const* invariant, std::uint64_t records,
                     char const* partition = "orders-0")
 {
-    kafka::check::Violation& violation = run.result.violations.emplace_back();
-    violation.name = invariant;
+    kafka::Finding& violation = run.result.findings.emplace_back(
+        kafka::kind_of_failure(invariant), kafka::Finding::Source::violation, invariant, "");
     violation.count = records;
     violation.unit = "record";
-    run.result.expected.push_back(false);
-    run.violation_partitions.emplace_back(partition);
+    violation.partition = partition;
     run.result.verdict = kafka::RunResult::Verdict::violated;
     run.outcome = cli::Outcome::violated;
 }
@@ -49,7 +48,7 @@ static void violate(RunRecord& run, char const* invariant, std::uint64_t records
 static kafka::Finding& measure(RunRecord& run, FindingKind kind, char const* name)
 {
     kafka::Finding& finding =
-        run.result.balance.emplace_back(kind, kafka::Finding::Source::balance, name, "");
+        run.result.findings.emplace_back(kind, kafka::Finding::Source::balance, name, "");
     finding.subject.workload = "shop";
     finding.unit = "record";
     return finding;
@@ -203,7 +202,7 @@ TEST_CASE("findings: a record that is removed from a stored real run is compared
     sides.real.record.result = stored.evaluate();
     sides.real.record.outcome = cli::outcome_of(sides.real.record.result);
     CHECK(agreements(sides).front() == Agreement::only_on_kafka);
-    violate(sides.simulated[0].record, "lost-write", 4, "");  // The stored result has no names.
+    violate(sides.simulated[0].record, "lost-write", 4, "orders-0");
     cli::FindingComparison const compared = cli::compare_findings(sides);
     CHECK(compared.agreement == Agreement::confirmed);
     CHECK(compared.findings.at(compared.main.value_or(0)).finding.kind == FindingKind::lost);

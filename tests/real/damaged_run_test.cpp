@@ -30,8 +30,9 @@ using Damages = std::map<std::string_view, void (*)(StoredRun&)>;
 std::string violations_of(StoredRun& run)
 {
     std::string text;
-    for (kafka::check::Violation const& violation : run.evaluate().violations)
-        text += fmt::format("<{}> {}\n", violation.name, violation.what);
+    for (kafka::Finding const& violation : run.evaluate().findings)
+        if (violation.is_violation())
+            text += fmt::format("<{}> {}\n", violation.name, violation.what);
     return text;
 }
 

@@ -112,15 +112,20 @@ struct StandInCluster {
 std::string verdict(kafka::RunResult const& result)
 {
     std::string text;
-    for (kafka::check::Violation const& violation : result.violations)
-        text += fmt::format("{} {} {}s\n", violation.name, violation.count, violation.unit);
+    for (kafka::Finding const& violation : result.findings)
+        if (violation.is_violation())
+            text += fmt::format("{} {} {}s\n", violation.name, violation.count, violation.unit);
     return text;
 }
 
 bool has_violation(kafka::RunResult const& result, std::string const& law)
 {
-    return std::any_of(result.violations.begin(), result.violations.end(),
-                       [&](auto const& violation) { return violation.name == law; });
+    return find_named(result.findings, kafka::Finding::Source::violation, law) != nullptr;
+}
+
+kafka::Finding lag_zero(kafka::RunResult const& result)
+{
+    return from_source(result.findings, kafka::Finding::Source::final_state).front();
 }
 
 }  // namespace
@@ -209,18 +214,18 @@ TEST_CASE("a deleted group may commit lower offsets")
 {
     kafka::RunResult const result = evaluate_deleted_group("classic", {});
     CHECK_FALSE(has_violation(result, "committed-offset-monotonic"));
-    CHECK(result.expectations.at(0).held);
+    CHECK(lag_zero(result).is_met());
 }
 
 TEST_CASE("lag-zero fails if a group's last member has failed, but not if it was stopped")
 {
     EndOfRun end;
-    CHECK(evaluate_deleted_group("consumer", end).expectations.at(0).held);
+    CHECK(lag_zero(evaluate_deleted_group("consumer", end)).is_met());
     end.failed_clients = {"billing[0]"};
-    auto const lag = evaluate_deleted_group("consumer", end).expectations.at(0);
-    INFO(lag.detail);
-    CHECK_FALSE(lag.held);
-    CHECK(lag.detail.ends_with("orders-0 has 0 owners in group billing"));
+    auto const lag = lag_zero(evaluate_deleted_group("consumer", end));
+    INFO(lag.what);
+    CHECK_FALSE(lag.is_met());
+    CHECK(lag.what.ends_with("orders-0 has 0 owners in group billing"));
 }
 
 }  // namespace odradek::tests::journal_test

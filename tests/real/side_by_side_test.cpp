@@ -50,13 +50,12 @@ static RunRecord run_of_a_shop(std::uint64_t acknowledged, std::int64_t latency_
 
 static void lose(RunRecord& run, std::uint64_t records)
 {
-    kafka::check::Violation violation;
-    violation.name = "lost-write";
+    kafka::Finding violation(kafka::FindingKind::lost, kafka::Finding::Source::violation,
+                             "lost-write", "");
     violation.count = records;
     violation.unit = "record";
     violation.what = "shop[0]#50 was acknowledged and is not there";
-    run.result.violations.push_back(violation);
-    run.result.expected.push_back(false);
+    run.result.findings.push_back(violation);
     run.outcome = Outcome::violated;
 }
 
@@ -284,8 +283,10 @@ TEST_CASE("an invariant that real runs cannot check has no real value and no mar
     RealComparison sides = sides_of_a_shop();
     for (SimulatedRun& run : sides.simulated) {
         lose(run.record, 190);
-        run.record.result.violations.back().name = "committed-prefix-agree";
-        run.record.violation_partitions = {"orders-0"};
+        kafka::Finding& violation = run.record.result.findings.back();
+        violation.kind = kafka::FindingKind::guarantee;
+        violation.name = "committed-prefix-agree";
+        violation.partition = "orders-0";
     }
     CHECK(marked(sides) == Names{});
     auto const figure = nlohmann::json::parse(cli::comparison_json(sides))["figures"][0];

@@ -161,11 +161,11 @@ TEST_CASE("a step waits for its condition, and another one until that step is ov
     names.add_topic(TopicId{1}, "orders");
     PartitionChanged elected;
     elected.partition = {TopicId{1}, 0};
-    elected.leader = BrokerId{3};
+    elected.leader = BrokerId{2};
     CHECK(fixture.calls_until(5_s) == Calls{});
     fixture.stage.observe(sim::Instant{} + 6_s, Observation{elected}, names, std::nullopt);
-    CHECK(fixture.calls_until(6_s) == Calls{});  // The leader has not changed.
-    elected.leader_changed = true;
+    CHECK(fixture.calls_until(6_s) == Calls{});  // The first leader is not elected.
+    elected.leader = BrokerId{3};
     fixture.stage.observe(sim::Instant{} + 7_s, Observation{elected}, names, std::nullopt);
     CHECK(fixture.calls_until(7_s) == Calls{"crash broker-3"});
     CHECK(fixture.calls_until(9_s) == Calls{"start broker-3"});
@@ -213,7 +213,7 @@ TEST_CASE("a rejected step and a step without a target each cause a notice")
                        {"at": "2s", "do": "crash", "target": "coordinator:nobody"})");
     fixture.processes.refusal = "NOT_CONTROLLER";
     fixture.calls_until(3_s);
-    std::vector<Notice> const notices = fixture.stage.notices();
+    Findings const notices = fixture.stage.notices();
     REQUIRE(notices.size() == 2);
     CHECK(notices[0].name == "step-refused");
     CHECK(notices[0].what.find("NOT_CONTROLLER") != std::string::npos);

@@ -113,7 +113,8 @@ class Definitions(SuiteCase):
             server.stop()
             for path in server.run_folder().resolve().iterdir():
                 self.assertNotRegex(path.read_bytes(), b"app-secret|store-secret|PRIVATE KEY")
-            self.assertIn(odradek("replay", server.run_folder()).returncode, (0, 1))
+            replay = odradek("replay", server.run_folder(), code=2)
+            self.assertIn("OAUTHBEARER", replay.stdout)
 
     def test_a_wrong_password_of_a_key_store_names_the_file(self):
         self.write_key_store("pass:another")

@@ -97,6 +97,7 @@ class FuzzTest(unittest.TestCase):
         workloads = {name: recreated["workloads"][name] | {"start": "4s"}
                      for name in ("writer", "copier")}
         recreated["run"]["duration"] = "9s"
+        del recreated["security"]
         recreated.update(workloads=workloads, timeline=[
             {"at": "1s", "do": "delete-topic", "with": {"topic": "plain"}},
             {"at": "2s", "do": "create-topic", "with": {"topic": "plain"}}])

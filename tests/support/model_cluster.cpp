@@ -152,12 +152,9 @@ void ModelCluster::listen()
     is.listen([text = story_](sim::StoryEvent const& event) { *text += sim::story_lines(event); });
 }
 
-check::Violation const* find_violation(RunResult const& result, std::string_view name)
+Finding const* find_violation(RunResult const& result, std::string_view name)
 {
-    for (check::Violation const& violation : result.violations)
-        if (violation.name == name)
-            return &violation;
-    return nullptr;
+    return find_named(result.findings, Finding::Source::violation, name);
 }
 
 sim::Property const& find_law(RunResult const& result, std::string_view name)
@@ -168,10 +165,26 @@ sim::Property const& find_law(RunResult const& result, std::string_view name)
     throw std::runtime_error("no law is called " + std::string(name));
 }
 
-ExpectationResult const* find_expectation(RunResult const& result, std::string_view name)
+Findings violations_of(RunResult const& result)
 {
-    for (ExpectationResult const& expectation : result.expectations)
-        if (expectation.name == name)
+    return std::ranges::to<Findings>(from_source(result.findings, Finding::Source::violation));
+}
+
+Findings notices_in(RunResult const& result)
+{
+    return std::ranges::to<Findings>(from_source(result.findings, Finding::Source::notice));
+}
+
+Findings expectations_of(RunResult const& result)
+{
+    return std::ranges::to<Findings>(
+        std::views::filter(result.findings, &Finding::is_expect_entry));
+}
+
+Finding const* find_expectation(RunResult const& result, std::string_view name)
+{
+    for (Finding const& expectation : result.findings)
+        if (expectation.is_expect_entry() && expectation.name == name)
             return &expectation;
     return nullptr;
 }

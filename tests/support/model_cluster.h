@@ -60,8 +60,11 @@ private:
 };
 
 // By name; null when it was never exercised or there is no such thing.
-check::Violation const* find_violation(RunResult const& result, std::string_view name);
+Finding const* find_violation(RunResult const& result, std::string_view name);
 sim::Property const& find_law(RunResult const& result, std::string_view name);
-ExpectationResult const* find_expectation(RunResult const& result, std::string_view name);
+Findings violations_of(RunResult const& result);
+Findings notices_in(RunResult const& result);
+Findings expectations_of(RunResult const& result);
+Finding const* find_expectation(RunResult const& result, std::string_view name);
 
 }  // namespace odradek::kafka::test

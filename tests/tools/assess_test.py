@@ -153,7 +153,7 @@ class Verdict(Case):
 
     def test_tuning_is_not_blamed_for_a_bug_that_the_defaults_have_too(self):
         given = cluster()
-        given["run"]["kafka"] = "3.9"
+        given["run"]["kafka"] = "4.0"
         given["workloads"]["billing"]["config"]["auto.commit.interval.ms"] = 2000
         result = self.assess(given, "slow-disk", seeds=12, code=0)
         self.assertIn(("slow-disk", "commits-in-order", "shared"),

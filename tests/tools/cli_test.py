@@ -359,9 +359,9 @@ class Running(Case):
 
     def test_what_is_never_reached_in_many_runs_is_inconclusive(self):
         done = self.exits(2, "run", "never-reached.json", "--seeds", "2")
-        self.assertIn("a hundred elections: this `sometimes` condition was not reached",
-                      done.stdout)
-        single = self.exits(0, "run", "never-reached.json").stdout
+        self.assertIn("a hundred elections: never-reached.json:8:19: this `sometimes` condition "
+                      "was not reached in any of the 2 runs", unwrapped(done.stdout))
+        single = self.exits(2, "run", "never-reached.json").stdout
         self.assertIn("not reached: a hundred elections", single)
 
     def test_what_was_set_up_and_did_not_happen_does_not_pass_and_is_said_first(self):
@@ -391,7 +391,7 @@ class Running(Case):
             self.exits(0, "validate", "quiet.json", "--set", "/run/kafka=4.0").stderr, "")
 
     def test_colour_is_wanted_or_not(self):
-        run = ("run", "never-reached.json")
+        run = ("run", "never-reached.json", "--set=/expect/sometimes/0/optional=true")
         self.assertNotIn("\033", self.exits(0, *run).stdout)
         self.assertIn("\033[32mok\033[0m", self.exits(0, *run, "--color", "always").stdout)
         forced = {"CLICOLOR_FORCE": "1"}

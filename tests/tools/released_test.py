@@ -66,7 +66,7 @@ class Folders(Case):
                 self.assertIn(f"build {load(run, 'run.json')['build']} saved the run", done.stderr)
                 self.assertIn("result.json, history.ndjson and story.txt", done.stderr)
 
-    def test_a_removed_field_or_switch_is_ignored_with_a_warning(self):
+    def test_a_removed_field_or_switch_opens_but_is_inconclusive(self):
         with tempfile.TemporaryDirectory() as folder:
             run = os.path.join(folder, "run")
             shutil.copytree(os.path.join(RUNS, "held"), run)
@@ -80,7 +80,7 @@ class Folders(Case):
                 ("explain", run),
                 ("run", os.path.join(run, "scenario.json")),
             ):
-                stderr = self.exits(0, *command).stderr
+                stderr = self.exits(2 if command[0] == "run" else 0, *command).stderr
                 self.assertIn("warning: /cluster/colour: ignored: unknown field", stderr)
                 self.assertIn("warning: /protocol/switch-of-old: ignored: ", stderr)
 
@@ -107,10 +107,10 @@ class Scenarios(Case):
         for code, setting in (
             (0, "/cluster/config/metadata.log.segment.bytes=50000"),
             (0, "/cluster/config/log.retention.ms=0"),
-            (0, "/cluster/config/group.coordinator.new.enable=true"),
-            (0, "/cluster/config/controller.quorum.fetch.timeout.ms=-2"),
-            (0, "/topics/orders/config/compression.type=none"),
-            (0, "/topics/orders/config/min.cleanable.dirty.ratio=20"),
+            (2, "/cluster/config/group.coordinator.new.enable=true"),
+            (2, "/cluster/config/controller.quorum.fetch.timeout.ms=-2"),
+            (2, "/topics/orders/config/compression.type=none"),
+            (2, "/topics/orders/config/min.cleanable.dirty.ratio=20"),
             (2, "/topics/orders/config/cleanup.policy=compact"),
             (2, '/topics/large={"partitions":12000}'),
         ):

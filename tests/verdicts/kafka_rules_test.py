@@ -495,10 +495,12 @@ class Differences(Case):
         for case in (
             with_zookeeper(scenario(step(10, "crash", "broker:3", 1))),
             with_zookeeper(scenario(step(0, "crash", "zookeepers", 22))),
-            scenario(step(10, "create-topic", topic="u"), q={**PRODUCER, "topic": "u"}),
             scenario(step(10, "config", set={"producer.id.expiration.ms": 100000})),
         ):
             self.assertTrue(notices(self.result(case), "model-differs"), case)
+        # This difference can hide a failure, so the run is inconclusive.
+        early = scenario(step(10, "create-topic", topic="u"), q={**PRODUCER, "topic": "u"})
+        self.assertTrue(notices(self.result(early, code=2), "model-differs"))
 
 
 if __name__ == "__main__":

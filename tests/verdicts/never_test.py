@@ -112,7 +112,7 @@ class Conditions(unittest.TestCase):
                           {"event": "LeaderElected", "where": {"group": "billing"}},
                           {"event": "ProcessCrashed", "where": {"topic": "orders"}}):
             run = first_run(forbidding(condition, crash(20)), code=2)
-            self.assertEqual(deciding_notices(run), ["nothing-checked"], condition)
+            self.assertIn("input-ignored", deciding_notices(run), condition)
 
     def test_a_misspelt_value_is_refused(self):
         for event, field, value in (

@@ -31,7 +31,7 @@ cli::RunRecord record_of(TestState const& state)
     cli::RunRecord record;
     record.seed = state.cluster().seed();
     record.result = state.result();
-    cli::name_outcome(state.cluster().scenario(), state.cluster().names(), record);
+    cli::name_outcome(state.cluster().scenario(), record);
     return record;
 }
 
@@ -87,7 +87,7 @@ Counterexample shrink_failure(Test const& test, TestState const& failed, Run con
     Rerun const last = rerun_test(test, std::make_shared<kafka::Scenario const>(smallest),
                                   *smallest.run.seed, TestState::Mode::rerun);
     for (cli::ShrinkTarget const& finding : cli::shrink_targets(last.record))
-        if (finding.is_like(start.breach)) {
+        if (finding.reproduces(start.breach)) {
             smallest.description = fmt::format("Shrunk from seed {} of {}. {}: {}", original.seed,
                                                original.scenario, finding.name, finding.what);
             return {original, *last.run, kafka::concise_json(smallest)};

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <span>
 
 #include "model/causes/attribution.h"
 #include "model/cluster/cluster.h"
@@ -22,8 +23,10 @@ struct LibraryAccess {
 };
 
 // Finds and accepts the causes of a failure by repeating `run`, unless its scenario is null.
-Run public_run(kafka::Cluster const& cluster, kafka::explain::FailedRun const& run,
-               kafka::RunResult& result);
+Run public_run(kafka::explain::FailedRun const& which, kafka::RunResult& result);
+
+// Makes all runs of one call inconclusive if a step or a `sometimes` took effect in none of them.
+void doubt_unreached(std::span<kafka::Findings const> findings, std::span<Run> runs);
 
 SimulationError simulation_error(cli::UserError const& error);
 void write_scenario_file(std::string const& path, std::string const& json);

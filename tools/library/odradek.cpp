@@ -1,10 +1,10 @@
-#include "model/cluster/findings/finding_list.h"
-#include "model/cluster/findings/notice_views.h"
 #include "tools/library/odradek/odradek.h"
+#include "model/cluster/findings/finding_list.h"
 
 #include <algorithm>
 #include <atomic>
 #include <exception>
+#include <set>
 #include <thread>
 
 #include <fmt/format.h>
@@ -19,6 +19,7 @@
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/gallery.h"
 #include "tools/cli/runner/loading/load.h"
+#include "tools/cli/runner/results/findings/notice_views.h"
 #include "tools/library/library_access.h"
 
 namespace odradek {
@@ -46,46 +47,35 @@ Verdict verdict_of(kafka::RunResult const& result)
 
 }  // namespace
 
-Run public_run(kafka::Cluster const& cluster, kafka::explain::FailedRun const& which,
-               kafka::RunResult& result)
+Run public_run(kafka::explain::FailedRun const& which, kafka::RunResult& result)
 {
-    std::vector<std::string> partitions;
-    for (kafka::check::Violation const& violation : result.violations)
-        partitions.push_back(kafka::explain::partition_name(violation, cluster.names()));
-    std::vector<kafka::explain::Attribution> causes;
     if (which.scenario && kafka::explain::needs_causes(which.scenario->expect, result))
-        causes =
-            kafka::explain::find_and_accept_causes(which, partitions, result, [] { return false; });
+        kafka::explain::find_and_accept_causes(which, result, [] { return false; });
     Run run;
     run.scenario = result.scenario;
     run.variant = result.variant;
     run.seed = result.seed;
     run.verdict = verdict_of(result);
-    for (std::size_t i = 0; i < result.violations.size(); ++i) {
-        kafka::check::Violation const& violation = result.violations[i];
-        run.violations.push_back({violation.name, partitions[i], violation.count, violation.unit,
-                                  violation.what, violation.because,
-                                  std::chrono::nanoseconds(violation.time.ns), result.expected[i]});
-    }
-    for (kafka::explain::Attribution const& found : causes)
-        if (found.violation) {
-            run.violations[*found.violation].cause = found.cause.name;
-            run.violations[*found.violation].cause_category = category_name(found.cause);
-        }
-    for (kafka::ExpectationResult const& expectation : result.expectations)
-        if (!expectation.held)
-            run.unmet.push_back(fmt::format("{}: {}", expectation.name, expectation.detail));
-    for (kafka::Finding const& finding : result.balance)
-        if (kafka::fails_run(finding))
+    for (kafka::Finding const& finding : result.findings)
+        if (finding.is_violation()) {
+            run.violations.push_back(
+                {finding.name, finding.partition, finding.count, finding.unit, finding.what,
+                 finding.because, std::chrono::nanoseconds(finding.time.ns), finding.is_allowed()});
+            if (finding.attribution) {
+                run.violations.back().cause = finding.cause;
+                run.violations.back().cause_category = category_name(finding.attribution->cause);
+            }
+        } else if (finding.is_expect_entry() ? !finding.is_met() : kafka::fails_run(finding)) {
             run.unmet.push_back(fmt::format("{}: {}", finding.name, finding.sentence()));
+        }
     for (kafka::ClientResult const& client : result.clients)
         run.clients.push_back({client.name, client.workload, client.records_sent,
                                client.records_acknowledged, client.records_failed,
                                client.records_unknown, client.records_consumed,
                                client.records_unsettled});
-    for (kafka::Notice const& notice : kafka::notices_with_views(result))
+    for (kafka::Finding const& notice : cli::notices_with_views(result))
         run.notices.push_back(
-            {notice.name, notice.about, notice.what, notice.untried, notice.expected});
+            {notice.name, notice.about(), notice.what, notice.is_doubt(), notice.is_allowed()});
     if (result.records)
         run.records_lost = result.records->lost;
     run.elections = result.elections;
@@ -97,6 +87,19 @@ Run public_run(kafka::Cluster const& cluster, kafka::explain::FailedRun const& w
         run.notices.insert(run.notices.begin(),
                            {"run-unfinished", "", result.inconclusive_because, true});
     return run;
+}
+
+void doubt_unreached(std::span<kafka::Findings const> findings, std::span<Run> runs)
+{
+    std::vector<kafka::Findings const*> lists;
+    for (kafka::Findings const& list : findings)
+        lists.push_back(&list);
+    for (kafka::Finding const& doubt : std::views::reverse(kafka::never_reached(lists)))
+        for (Run& run : runs) {
+            run.notices.insert(run.notices.begin(), {doubt.name, doubt.about(), doubt.what, true});
+            if (run.held())
+                run.verdict = Verdict::inconclusive;
+        }
 }
 
 std::string Run::text() const
@@ -190,7 +193,8 @@ Run Scenario::run(std::uint64_t seed, Story const& story) const
                 story(lines);
         });
     kafka::RunResult result = cluster.run();
-    Run run = public_run(cluster, {scenario, seed}, result);
+    Run run = public_run({scenario, seed}, result);
+    doubt_unreached({&result.findings, 1}, {&run, 1});
     run.repeat = LibraryAccess::repeat_command(*this, seed);
     return run;
 }
@@ -203,10 +207,36 @@ std::vector<Run> Scenario::run(Seeds seeds, unsigned jobs) const
     for (std::string const& name : variants())
         alone.push_back(variant(name));
     std::atomic<bool> const stop{false};
+    // Only the steps and conditions without effect are kept of a result.
+    std::vector<kafka::Findings> missed(runs.size());
+    auto const work = [&](std::size_t i) {
+        auto const& scenario = content_->variants[i / of_each];
+        std::uint64_t const seed = seeds.first + i % of_each;
+        kafka::RunResult result = kafka::Cluster(scenario, seed).run();
+        runs[i] = public_run({scenario, seed}, result);
+        runs[i].repeat = LibraryAccess::repeat_command(alone[i / of_each], seed);
+        std::ranges::copy_if(result.findings, std::back_inserter(missed[i]), [](auto const& one) {
+            return one.kind == kafka::FindingKind::unreached ||
+                   one.source == kafka::Finding::Source::sometimes ||
+                   one.source == kafka::Finding::Source::simulator;
+        });
+    };
     cli::in_order(
-        runs.size(), jobs == 0 ? std::max(std::thread::hardware_concurrency(), 1U) : jobs,
-        [&](std::size_t i) { runs[i] = alone[i / of_each].run(seeds.first + i % of_each); },
+        runs.size(), jobs == 0 ? std::max(std::thread::hardware_concurrency(), 1U) : jobs, work,
         [](std::size_t) {}, [] {}, stop);
+    // One variant suffices for a `sometimes`.
+    std::set<std::string> reached;
+    for (kafka::Finding const& finding : std::views::join(missed))
+        if (finding.is_met())
+            reached.insert(finding.name);
+    for (kafka::Findings& findings : missed)
+        std::erase_if(findings, [&](kafka::Finding const& finding) {
+            return finding.source == kafka::Finding::Source::sometimes &&
+                   reached.contains(finding.name);
+        });
+    for (std::size_t first = 0; first < runs.size(); first += of_each)
+        doubt_unreached(std::span{missed}.subspan(first, of_each),
+                        std::span{runs}.subspan(first, of_each));
     return runs;
 }
 

@@ -145,20 +145,22 @@ void PropertySet::report(kafka::Cluster const& cluster, kafka::RunResult& result
 {
     for (Entry const& entry : entries_) {
         if (!entry.gap.empty())
-            result.notices.push_back(
-                {"nothing-checked", entry.name,
-                 fmt::format("the property \"{}\" is unchecked: {}", entry.name, entry.gap), true});
+            result.findings.push_back(kafka::Finding::doubt(
+                "nothing-checked", entry.name,
+                fmt::format("the property \"{}\" is unchecked: {}", entry.name, entry.gap)));
         if (!entry.is_violated)
             continue;
         auto const is_own = [&](kafka::check::Violation const& violation) {
             return violation.is_property && violation.name == entry.name;
         };
-        auto const index = static_cast<std::size_t>(
-            std::ranges::find_if(result.violations, is_own) - result.violations.begin());
-        if (index == result.violations.size())
-            result.violations.push_back(*std::ranges::find_if(cluster.violations(), is_own));
-        result.expected.resize(result.violations.size());
-        result.expected[index] = false;  // Even if `expect.allow` has an invariant of that name.
+        auto own = std::ranges::find_if(result.findings, [&](kafka::Finding const& finding) {
+            return finding.kind == kafka::FindingKind::property && finding.name == entry.name;
+        });
+        if (own == result.findings.end())
+            result.findings.push_back(kafka::Finding::of_violation(
+                *std::ranges::find_if(cluster.violations(), is_own), cluster.names()));
+        else  // Even if `expect.allow` has an invariant of that name.
+            own->acceptance = kafka::Acceptance::none;
     }
 }
 

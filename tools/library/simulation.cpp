@@ -9,6 +9,7 @@
 #include "sim/storage/posix_backend.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/runner/loading/load.h"
+#include "tools/cli/runner/options/backend_choice.h"
 #include "tools/library/simulation_state.h"
 
 namespace odradek {

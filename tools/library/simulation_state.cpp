@@ -265,9 +265,9 @@ void Simulation::State::close_storage()
 {
     storage_->finish(cluster_.now());
     if (std::string const failure = storage_->failure(); !failure.empty())
-        result_.notices.push_back(
-            {"storage-failed", "",
-             fmt::format("the {} backend failed: {}", storage_->name(), failure), true});
+        result_.findings.push_back(kafka::Finding::doubt(
+            "storage-failed", "",
+            fmt::format("the {} backend failed: {}", storage_->name(), failure)));
 }
 
 Run const& Simulation::State::finish()
@@ -285,15 +285,14 @@ Run const& Simulation::State::finish()
     if (storage_)
         close_storage();
     properties_.report(cluster_, result_);
-    for (kafka::Notice& notice : result_.notices)
-        notice.untried = notice.untried || notice.name == "step-never-came";
     for (std::string const& warning : steps_.warnings())
-        result_.notices.push_back({"step-warning", "", warning});
+        result_.findings.push_back(kafka::Finding::note("step-warning", "", warning));
     kafka::decide_verdict(result_);
     kafka::explain::FailedRun repetition{nullptr, cluster_.seed()};
     if (mode_ != Mode::rerun_without_causes)
         repetition.scenario = std::make_shared<kafka::Scenario const>(steps_.scenario(cluster_));
-    run_ = public_run(cluster_, repetition, result_);
+    run_ = public_run(repetition, result_);
+    doubt_unreached({&result_.findings, 1}, {&*run_, 1});
     // The command knows neither the applied steps, nor the properties, nor the backend.
     bool const is_repeatable = steps_.empty() && properties_.violated_names().empty() && !storage_;
     run_->repeat = is_repeatable ? repeat_ : "";

@@ -230,6 +230,23 @@ USUAL_FIELDS = [
 ]
 
 
+def event_field(field: Json) -> str:
+    details = codes(field["values"]) or field["description"]
+    return code(field["name"]) + (f" ({details})" if details else "")
+
+
+def events_or_metrics(node: Json) -> list[str]:
+    if "x-fields" in node:
+        title = "Fields"
+        details = [", ".join(map(event_field, fields)) for fields in node["x-fields"]]
+    else:
+        title = "Labels"
+        details = [codes(labels) for labels in node["x-labels"]]
+    rows = zip(map(code, node["enum"]), map(sentence, node["enumDescriptions"]), details,
+               node["x-needs"], strict=True)
+    return [table(["Name", "Description", title, "Needs"], list(rows))]
+
+
 class SchemaPage:
     """Gives each definition, and each distinct inline object, one section."""
 
@@ -268,6 +285,8 @@ class SchemaPage:
             self.add_object(node, heading)
         elif name == "verb":
             self.value_types[heading] = self.actions(node)
+        elif "x-needs" in node:
+            self.value_types[heading] = events_or_metrics(node)
         elif "enumDescriptions" in node:
             self.value_types[heading] = self.names(node, name)
         else:

@@ -49,12 +49,9 @@ bool comes(Cluster& cluster, Prospect const& prospect)
     }
     RunResult const result = cluster.run();
     return is_violated(cluster, prospect) ||
-           std::any_of(result.expectations.begin(), result.expectations.end(),
-                       [&](ExpectationResult const& one) {
-                           return !one.held && one.name == prospect.name &&
-                                  (one.kind == ExpectationResult::Kind::metric ||
-                                   one.kind == ExpectationResult::Kind::final_state);
-                       });
+           std::ranges::any_of(result.findings, [&](Finding const& one) {
+               return one.is_expectation() && !one.is_met() && one.name == prospect.name;
+           });
 }
 
 }  // namespace

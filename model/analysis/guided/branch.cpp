@@ -69,8 +69,9 @@ RunResult Branch::run_to_end(Cluster& cluster) const
 {
     RunResult result = cluster.run();
     if (std::ranges::any_of(moves_, is_operator_action, &Move::action)) {
-        for (Notice& notice : result.notices)
-            notice.expected = notice.expected || notice.name == "step-refused";
+        for (Finding& finding : result.findings)
+            if (finding.is_notice() && finding.name == "step-refused")
+                finding.allow();
         decide_verdict(result);
     }
     return result;
@@ -116,7 +117,7 @@ bool Branch::end_early()
     copy.settle_early();
     RunResult result = run_to_end(copy);
     steps_ += copy.events_handled() - cluster_.events_handled();
-    if (result.verdict != RunResult::Verdict::held || !result.violations.empty())
+    if (result.verdict != RunResult::Verdict::held || has_violation(result.findings))
         return false;
     early_result_ = std::move(result);
     return true;

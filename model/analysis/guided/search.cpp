@@ -6,6 +6,7 @@
 
 #include "model/analysis/guided/branch.h"
 #include "model/base/observations/controller.h"
+#include "model/cluster/findings/finding_list.h"
 #include "model/scenario/extensions.h"
 
 namespace odradek::kafka::guided {
@@ -17,12 +18,9 @@ namespace {
 std::vector<std::string> failures_of(RunResult const& result)
 {
     std::set<std::string> names;
-    for (std::size_t i = 0; i < result.violations.size(); ++i)
-        if (!result.expected[i])
-            names.insert(result.violations[i].name);
-    for (ExpectationResult const& expectation : result.expectations)
-        if (!expectation.held && expectation.kind != ExpectationResult::Kind::sometimes)
-            names.insert(expectation.name);
+    for (Finding const& finding : result.findings)
+        if (fails_run(finding) && !finding.is_measured())
+            names.insert(finding.name);
     return {names.begin(), names.end()};
 }
 

@@ -137,6 +137,7 @@ Scenario written_out(Scenario const& was, std::vector<Deed> const& applied,
         if (came_to_nothing(deed, meant))
             continue;
         Step step = step_of(deed, end);
+        step.optional = deed.chaos || (written != nullptr && written->optional);
         // What has met a condition comes before what is done for it, also at the same moment.
         if (again == Again::each_time && written != nullptr &&
             std::holds_alternative<When>(written->trigger))

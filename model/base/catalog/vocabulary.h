@@ -1,4 +1,4 @@
-// The words a scenario may use for what happens and what is measured: one list each, from which the
+// The words a scenario may use for APIs, checks and features: one list each, from which the
 // reader refuses unknown names with a suggestion, the schema is made, and the documentation is
 // printed.
 #pragma once
@@ -17,21 +17,8 @@ struct Word {
     bool simulated{true};
 };
 
-// A metric, and in what its values are counted.
-struct MetricWord {
-    std::string_view name;
-    std::string_view doc;
-    bool is_duration{false};
-    bool simulated{true};
-};
-
-std::vector<Word> const& known_events();         // For conditions: LeaderElected, IsrShrunk, ...
-std::vector<Word> const& known_event_fields();   // For `where`: topic, partition, broker, ...
-bool is_request_event(std::string_view event);   // The event has a requester.
-std::vector<Word> const& known_apis();           // Those in model/serving/wire/codec/apis.txt.
-std::vector<MetricWord> const& known_metrics();  // partition.isr, produce.ack.latency, ...
-std::vector<Word> const& known_metric_labels();  // topic, partition, broker, ...
-std::vector<Word> const& known_invariants();     // White box, judged all the time.
+std::vector<Word> const& known_apis();        // Those in model/serving/wire/codec/apis.txt.
+std::vector<Word> const& known_invariants();  // White box, judged all the time.
 std::vector<Word> const&
 known_anomalies();  // Of the client-visible history: lost-write, duplicate, ...
 // What a scenario set up and what did not happen: inconclusive, unless `expect` allows it.

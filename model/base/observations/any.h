@@ -5,6 +5,7 @@
 
 #include "model/base/observations/clients.h"
 #include "model/base/observations/controller.h"
+#include "model/base/observations/derived.h"
 #include "model/base/observations/groups.h"
 #include "model/base/observations/observation.h"
 #include "model/base/observations/quorum.h"
@@ -24,8 +25,8 @@ namespace odradek::kafka {
 using AllObservations = sim::Kinds<
     BrokerRegistered, BrokerFenced, BrokerUnfenced, BrokerUnregistered, TopicCreated, TopicDeleted,
     ConfigChanged, FeatureChanged, ReassignmentStarted, ReassignmentCompleted, PartitionChanged,
-    BecameLeader, BecameFollower, RecordsAppended, LogTruncated, HighWatermarkAdvanced, IsrShrunk,
-    IsrExpanded, LogRecovered, RecordsSent, RecordsAcknowledged, RecordsFailed, ProduceError,
+    BecameLeader, BecameFollower, RecordsAppended, LogTruncated, HighWatermarkAdvanced,
+    IsrCommitted, LogRecovered, RecordsSent, RecordsAcknowledged, RecordsFailed, ProduceError,
     RecordsConsumed, OffsetReset, MetadataRefreshed, ProducerIdAllocated, ClientFinished,
     MetadataCommitted, QuorumNodeStarted, QuorumEpochChanged, VoteGranted, QuorumCandidacy,
     QuorumLeaderElected, QuorumLeaderResigned, QuorumLeaderDeposed, MetadataAppended,
@@ -41,7 +42,8 @@ using AllObservations = sim::Kinds<
     EnsembleLeaderLost, ZnodesCommitted, ZnodesRead, ZooKeeperSessionBegan, ZooKeeperSessionExpired,
     ClientQuotaUsed, ClientThrottled, ClientError, WireEvent, ExternalRequest, ExternalGroupUse,
     RemoteSegmentChanged, TieredLogChanged, RemoteRead, ShareStateStored, ShareGroupEvent,
-    ShareConsumerEvent, SharePartitionChanged, ReplicaMoveChanged, ServiceRequest>;
+    ShareConsumerEvent, SharePartitionChanged, ReplicaMoveChanged, ServiceRequest, LeaderElected,
+    LeaderResigned, IsrShrunk, IsrExpanded, ProducerFenced, WorldEvent>;
 
 // Calls `f` with the fact as what it is.
 template <class F>

@@ -48,16 +48,18 @@ struct RecordsFailed {
     bool definite{false};
     // The time since the last attempt ended. A real client might have retried it until now.
     sim::Duration age{};
+    std::string unknown_topic{};  // Set if the producer has no ID for the topic.
 };
-DESCRIBE(RecordsFailed, client, partition, batch, error, definite, age)
+DESCRIBE(RecordsFailed, client, partition, batch, error, definite, age, unknown_topic)
 
 // A produce request's partition came back with an error (it may be retried).
 struct ProduceError {
     std::uint32_t client{0};
     TopicPartition partition;
     Error error{Error::none};
+    std::string unknown_topic{};  // Set only if it is derived from RecordsFailed.
 };
-DESCRIBE(ProduceError, client, partition, error)
+DESCRIBE(ProduceError, client, partition, error, unknown_topic)
 
 // A call of the application threw, or a commit failed. Failed sends are RecordsFailed.
 struct ClientError {
@@ -118,8 +120,9 @@ struct ProducerIdAllocated {
     std::uint32_t client{0};
     ProducerId producer_id;
     std::int16_t producer_epoch{0};
+    std::string transactional_id{};  // Set only if it is derived from TransactionalProducerReady.
 };
-DESCRIBE(ProducerIdAllocated, client, producer_id, producer_epoch)
+DESCRIBE(ProducerIdAllocated, client, producer_id, producer_epoch, transactional_id)
 
 // A broker has taken so much from a client that has a quota, or given it to it.
 struct ClientQuotaUsed {

@@ -1,6 +1,7 @@
 // What becomes of consumer groups and their offsets, as facts (observations.h).
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -44,13 +45,26 @@ struct TargetAssigned {
 };
 DESCRIBE(TargetAssigned, broker, group, epoch, assignor, alike, partitions, held, moved)
 
-// A coordinator does not count on a member of a group of KIP-848 any more: others may have what it
-// had, whether it knows or not.
+enum class RemovalReason : std::uint8_t {
+    left,
+    session_expired,
+    rebalance_timeout,
+    replaced,  // By another member with its group.instance.id.
+    group_full,
+};
+constexpr char const* to_string(RemovalReason reason)
+{
+    constexpr std::array names{"left", "session expired", "rebalance timeout", "replaced",
+                               "group full"};
+    return names.at(static_cast<std::size_t>(reason));
+}
+
+// A coordinator has removed a member. Others may get its partitions before it learns of that.
 struct GroupMemberRemoved {
     BrokerId broker;
     std::string group;
     std::string member;
-    std::string reason;
+    RemovalReason reason{};
 };
 DESCRIBE(GroupMemberRemoved, broker, group, member, reason)
 

@@ -61,20 +61,15 @@ struct HighWatermarkAdvanced {  // On a leader; on a follower it may also go bac
 };
 DESCRIBE(HighWatermarkAdvanced, broker, partition, as_leader, leader_epoch, from, to)
 
-// The leader's own view of the in-sync replicas changed (committed by the controller).
-struct IsrShrunk {
+// A leader has learned that a change of its ISR is committed.
+struct IsrCommitted {
     BrokerId broker;
     TopicPartition partition;
+    Epoch leader_epoch;
+    PartitionEpoch partition_epoch;
     std::vector<BrokerId> isr;
 };
-DESCRIBE(IsrShrunk, broker, partition, isr)
-
-struct IsrExpanded {
-    BrokerId broker;
-    TopicPartition partition;
-    std::vector<BrokerId> isr;
-};
-DESCRIBE(IsrExpanded, broker, partition, isr)
+DESCRIBE(IsrCommitted, broker, partition, leader_epoch, partition_epoch, isr)
 
 // Whom a leader's high watermark waits for from here on: the committed ISR, whoever is proposed to
 // join it (KIP-497), and who has caught up and may join.

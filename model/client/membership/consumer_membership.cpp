@@ -52,6 +52,7 @@ void ConsumerMembership::go(State to)
         return;
     ENSURE(may_follow(state_, to), "a member's state transition is valid in Kafka");
     state_ = to;
+    transitions_.push_back(to);
 }
 
 bool ConsumerMembership::silent() const

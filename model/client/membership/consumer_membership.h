@@ -15,6 +15,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "model/base/messages/groups/consumer_group_heartbeat.h"
@@ -52,6 +53,8 @@ public:
 
     State state() const { return state_; }
     bool is(State state) const { return state_ == state; }
+    // The states that it has entered since the last call, in order.
+    std::vector<State> take_transitions() { return std::exchange(transitions_, {}); }
     std::int32_t epoch() const { return epoch_; }
     std::string const& member_id() const { return member_id_; }
     // Does its group count on it, as far as it knows?
@@ -87,6 +90,7 @@ private:
     std::string member_id_;
     std::int32_t epoch_{join_group_epoch};
     State state_{State::unsubscribed};
+    std::vector<State> transitions_;
     Assignment target_;
     Assignment current_;
     bool stale_{false};  // It leaves because nobody polls.

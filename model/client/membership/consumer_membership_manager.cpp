@@ -422,8 +422,7 @@ void ConsumerMembershipManager::fence(GroupTurn const& context, Error error)
 
 void ConsumerMembershipManager::report_state_change(GroupTurn const& context)
 {
-    MembershipState const state = membership_.state();
-    if (state != reported_state_)
+    for (MembershipState const state : membership_.take_transitions())
         context.out.observe(MembershipChanged{context.plan.client, context.plan.group,
                                               membership_.epoch(),
                                               std::exchange(reported_state_, state), state});

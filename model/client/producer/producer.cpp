@@ -420,7 +420,13 @@ void Producer::fail_call(Error error, SendFails::Because why, Out& out)
     TopicPartition const nowhere{topic != nullptr ? topic->id : TopicId{0}, -1};
     ++statistics_.records_thrown;
     ++statistics_.records_failed;
-    out.observe(RecordsFailed{client_, nowhere, batch.freeze(client_), error, true});
+    out.observe(RecordsFailed{client_,
+                              nowhere,
+                              batch.freeze(client_),
+                              error,
+                              true,
+                              {},
+                              topic != nullptr ? "" : topics_[call.record.topic]});
     look_ahead_.forget();
     last_return_ = at;
     arrivals_.returned(at);

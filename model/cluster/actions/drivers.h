@@ -106,7 +106,8 @@ public:
     virtual void fault_expired(ActiveFault const& fault, Deed const& record) = 0;
     virtual void revert(Undo const& change) = 0;  // One that apply() added.
     // Heals the links of these processes (empty: all), optionally only the faults of one step.
-    virtual void heal_network(std::vector<NodeId> const& nodes,
+    // Returns false if there was no such fault.
+    virtual bool heal_network(std::vector<NodeId> const& nodes,
                               std::optional<std::uint32_t> step) = 0;
 };
 

@@ -120,11 +120,28 @@ void Sequencer::perform(sim::Timeline::Due due)
     state_.applied.push_back({due.step, due.occurrence, step.is_chaos, agenda_.now(), std::nullopt,
                               as_done(action, step.targets, step.sides, layout_)});
     state_.applied.back().impaired = step.fault.impact.impaired;
+    state_.applied.back().had_effect = (action.target.empty() && step.targets.empty()) ||
+                                       std::ranges::any_of(step.targets, [&](NodeId node) {
+                                           return can_affect(action.verb, node);
+                                       });
     drivers_.steps.before_step(step, state_.applied.back());
     apply(step);
     drivers_.steps.after_step(step);
     if (!step.fault.undo.empty())
         state_.active_faults.push_back(std::move(step.fault));
+}
+
+bool Sequencer::can_affect(Verb verb, NodeId node) const
+{
+    ProcessStates::State const& process = state_.processes[node];
+    if (verb == Verb::resume)
+        return process.pauses != 0;
+    if (verb == Verb::restart)
+        return true;
+    // A bounce also starts a stopped process, unless a fault keeps it down.
+    if (verb == Verb::bounce)
+        return processes_.is_running(node) || !process.must_stay_down();
+    return verb_row(verb).mechanism != Mechanism::process || processes_.is_running(node);
 }
 
 void Sequencer::apply(ResolvedStep& step)
@@ -151,7 +168,8 @@ void Sequencer::apply(ResolvedStep& step)
         return scaling_steps().begin(action, step.targets, origin);
     switch (action.verb) {
     case Verb::heal:
-        return heal_network(step);
+        state_.applied.back().had_effect = heal_network(step);
+        return;
     case Verb::bounce:
         return schedule_bounces(step);
     case Verb::set_workload:
@@ -218,17 +236,19 @@ void Sequencer::apply_to_process(ResolvedStep& step, NodeId node)
     }
 }
 
-void Sequencer::heal_network(ResolvedStep const& step)
+bool Sequencer::heal_network(ResolvedStep const& step)
 {
     if (step.targets.empty() && !step.action.target.empty())
-        return;  // An empty list would heal every link.
+        return false;  // An empty list would heal every link.
     auto const* details = std::get_if<HealDetails>(&step.action.with);
     if (details == nullptr || details->step.empty())
         return drivers_.steps.heal_network(step.targets, std::nullopt);
+    bool had_fault = false;
     state_.script.for_each_step([&](std::uint32_t number, Step const& other) {
         if (other.id == details->step)
-            drivers_.steps.heal_network(step.targets, number);
+            had_fault = drivers_.steps.heal_network(step.targets, number);
     });
+    return had_fault;
 }
 
 void Sequencer::schedule_bounces(ResolvedStep const& step)
@@ -322,8 +342,18 @@ void Sequencer::revert(ActiveFault const& fault)
 {
     for (Undo const& change : fault.undo)
         if (auto const* down = std::get_if<RestartStoppedProcess>(&change)) {
+            bool const was_down = !processes_.is_running(down->node);
             processes_.release(down->node);
             processes_.start(down->node);
+            // A crash of a process that was already down can still have prolonged the outage.
+            if (was_down && processes_.is_running(down->node))
+                std::ranges::find_last_if(state_.applied,
+                                          [&](Deed const& step) {
+                                              return step.step == fault.due.step &&
+                                                     step.occurrence == fault.due.occurrence;
+                                          })
+                    .front()
+                    .had_effect = true;
         } else if (auto const* paused = std::get_if<Resume>(&change))
             processes_.end_pause(paused->node);
         else if (auto const* set = std::get_if<RemoveOverride>(&change))

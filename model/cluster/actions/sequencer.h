@@ -72,7 +72,8 @@ private:
     void advance_restart(std::size_t number);
     void apply(ResolvedStep& step);
     void apply_to_process(ResolvedStep& step, NodeId node);
-    void heal_network(ResolvedStep const& step);
+    bool can_affect(Verb verb, NodeId node) const;
+    bool heal_network(ResolvedStep const& step);
     void schedule_bounces(ResolvedStep const& step);
     void set_workload(ResolvedStep& step);
     void send_settings(std::uint32_t workload);

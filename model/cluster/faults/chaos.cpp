@@ -44,23 +44,15 @@ void Ambushes::see(Observation const& fact, Names const& names, sim::Instant now
             ambush.condition.see(fact, names);
 }
 
-void Ambushes::see(WorldEvent const& event, sim::Instant now)
-{
-    for (Ambush& ambush : ambushes_)
-        if (ambush.from <= now)
-            ambush.condition.see(event);
-}
-
 void Ambushes::spring(sim::Agenda& agenda, sim::Chance& chance, Script& script,
-                      std::optional<NodeId> there, MetricSource const& metrics)
+                      TriggerOrigin const& origin, MetricSource const& metrics)
 {
     sim::Instant const now = agenda.now();
     for (Ambush& ambush : ambushes_) {
         if (now < ambush.from || now >= until_ || !ambush.condition.became_true(now, metrics))
             continue;
         // Behind the event, not beside it: written out as a step with a moment, it is the same run.
-        script.condition_met(agenda, ambush.step, {there, ambush.condition.requester()},
-                             sim::Duration{1});
+        script.condition_met(agenda, ambush.step, origin.of(ambush.condition), sim::Duration{1});
         ambush.from = next(ambush, now, chance);
     }
 }

@@ -9,6 +9,7 @@
 #include "model/cluster/engine.h"
 #include "model/cluster/steps/conditions.h"
 #include "model/cluster/steps/script.h"
+#include "model/cluster/steps/trigger_origin.h"
 
 namespace odradek::kafka {
 
@@ -36,10 +37,9 @@ public:
 
     // A fault ignores events that occur before it is due.
     void see(Observation const& fact, Names const& names, sim::Instant now);
-    void see(WorldEvent const& event, sim::Instant now);
-    // Schedules the faults whose condition has become true. `there` is the triggering process.
+    // Schedules the faults whose condition has become true.
     void spring(sim::Agenda& agenda, sim::Chance& chance, Script& script,
-                std::optional<NodeId> there, MetricSource const& metrics);
+                TriggerOrigin const& origin, MetricSource const& metrics);
 
 private:
     struct Ambush {

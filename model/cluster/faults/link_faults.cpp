@@ -84,12 +84,13 @@ bool LinkFaults::degrades(HostId a, HostId b) const
     });
 }
 
-void LinkFaults::heal(Engine& engine, std::vector<HostId> const& hosts,
+bool LinkFaults::heal(Engine& engine, std::vector<HostId> const& hosts,
                       std::optional<std::uint32_t> step)
 {
     auto const is_selected = [&](HostId host) {
         return std::find(hosts.begin(), hosts.end(), host) != hosts.end();
     };
+    std::size_t const before = faults_.size();
     // Heal partitions first, so that released messages can be delivered.
     for (Fault::Kind const kind : {Fault::Kind::cut, Fault::Kind::hold, Fault::Kind::bad,
                                    Fault::Kind::silent_address, Fault::Kind::failing_address})
@@ -101,6 +102,7 @@ void LinkFaults::heal(Engine& engine, std::vector<HostId> const& hosts,
                 revert_link_fault(engine, fault);
             return matches;
         });
+    return faults_.size() != before;
 }
 
 std::vector<std::pair<HostId, HostId>> links_of(Action const& action,

@@ -33,7 +33,8 @@ public:
     void end(Engine& engine, Fault const& fault);
     // Heals the faults that involve the hosts `hosts` (empty: all), optionally only those of one
     // step.
-    void heal(Engine& engine, std::vector<HostId> const& hosts, std::optional<std::uint32_t> step);
+    // Returns false if there was no such fault.
+    bool heal(Engine& engine, std::vector<HostId> const& hosts, std::optional<std::uint32_t> step);
     bool any() const { return !faults_.empty(); }
     // Whether messages pass in both directions.
     bool connects(Engine const& engine, NodeId a, NodeId b) const;

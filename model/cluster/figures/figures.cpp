@@ -1,16 +1,34 @@
 #include "model/cluster/figures/figures.h"
 
 #include <algorithm>
+#include <array>
 
 #include "model/base/observations/clients.h"
 #include "model/base/observations/controller.h"
 #include "model/base/observations/quorum.h"
 #include "model/base/observations/replicas.h"
 #include "model/kafka/log/log.h"
+#include "model/scenario/conditions/event_table.h"
 
 namespace odradek::kafka {
 
-void Figures::see(sim::Instant now, Observation const& observation, RunResult& result)
+void count_event(Observation const& event, RunResult& result)
+{
+    struct Count {
+        EventRow const* event;
+        std::uint64_t RunResult::* sum;
+    };
+    static std::array const counts{
+        Count{find_event("LeaderElected"), &RunResult::elections},
+        Count{find_event("UncleanLeaderElected"), &RunResult::unclean_elections},
+        Count{find_event("IsrShrunk"), &RunResult::isr_shrinks},
+        Count{find_event("IsrExpanded"), &RunResult::isr_expansions},
+        Count{find_event("LogTruncated"), &RunResult::truncations}};
+    for (Count const& count : counts)
+        result.*count.sum += count.event->occurs_in(event) ? 1 : 0;
+}
+
+void Figures::see(sim::Instant now, Observation const& observation)
 {
     // Fast path: these observations are by far the most frequent, and no metric uses them.
     if (holds_alternative<FetchSessionUsed>(observation) ||
@@ -25,13 +43,12 @@ void Figures::see(sim::Instant now, Observation const& observation, RunResult& r
         !holds_alternative<RecordsAppended>(observation) &&
         !holds_alternative<RecordsSent>(observation) &&
         !holds_alternative<RecordsAcknowledged>(observation))
-        observe_infrequent(now, observation, result);
+        observe_infrequent(now, observation);
     else if (auto const* const written = get_if<RecordsAcknowledged>(&observation))
         groups_.acknowledged(now, *written);
 }
 
-void Figures::observe_infrequent(sim::Instant now, Observation const& observation,
-                                 RunResult& result)
+void Figures::observe_infrequent(sim::Instant now, Observation const& observation)
 {
     groups_.see(now, observation);
     failures_.observe(observation);
@@ -41,18 +58,6 @@ void Figures::observe_infrequent(sim::Instant now, Observation const& observatio
     if (reading_)
         if (auto const* consumed = get_if<RecordsConsumed>(&observation))
             reading_->observe(now, *consumed);
-    if (auto const* change = get_if<PartitionChanged>(&observation)) {
-        if (change->leader_changed && change->leader != no_broker) {
-            ++result.elections;
-            result.unclean_elections += change->unclean ? 1 : 0;
-        }
-        // The leader's proposals and the controller's own decisions (fencing, elections).
-        std::size_t& size = isr_sizes_[change->partition];
-        if (size != 0 && change->isr.size() != size)
-            ++(change->isr.size() < size ? result.isr_shrinks : result.isr_expansions);
-        size = change->isr.size();
-    } else if (auto const* truncated = get_if<LogTruncated>(&observation))
-        result.truncations += truncated->to < truncated->from ? 1 : 0;
 }
 
 bool Figures::observe_external(sim::Instant now, Observation const& observation, Names const& names)

@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <optional>
 
-#include "model/check/by_partition.h"
 #include "model/cluster/extension_monitor.h"
 #include "model/cluster/figures/client_errors.h"
 #include "model/cluster/figures/external_figures.h"
@@ -20,14 +19,19 @@
 
 namespace odradek::kafka {
 
+// Adds an observation or a derived event to the counts of elections, ISR changes and truncations.
+void count_event(Observation const& event, RunResult& result);
+
 class Figures {
 public:
-    // Elections and the like are counted in `result`.
-    void see(sim::Instant now, Observation const& observation, RunResult& result);
+    void see(sim::Instant now, Observation const& observation);
     // True if the observation concerns an external client's records. Do not pass it to see() then.
     bool observe_external(sim::Instant now, Observation const& observation, Names const& names);
     // Records that a client process ended without emitting an observation.
     void gone(sim::Instant now, std::uint32_t client) { groups_.gone(now, client); }
+
+    // A group's partitions need no consumer after its `stop`.
+    void plan_stops(Scenario const& scenario) { groups_.plan_stops(scenario); }
 
     // Enables the per-record measurement of consumed records.
     void measure_reading(sim::Instant start_date) { reading_.emplace(start_date); }
@@ -58,7 +62,7 @@ public:
     Monitors const& monitors() const { return monitors_; }
 
 private:
-    void observe_infrequent(sim::Instant now, Observation const& observation, RunResult& result);
+    void observe_infrequent(sim::Instant now, Observation const& observation);
 
     Monitors monitors_;
     GroupFigures groups_;
@@ -69,7 +73,6 @@ private:
     ClientErrors failures_;
     TopicLimitFigures limits_;
     std::optional<ReadingFigures> reading_;
-    check::ByPartition<std::size_t> isr_sizes_;  // The controller's latest values.
     sim::Duration interval_{};
     bool open_ended_{false};
     std::optional<sim::Instant> next_sample_;

@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "model/scenario/conditions/needs.h"
+#include "model/scenario/scenario.h"
+
 namespace odradek::kafka {
 
 void GroupFigures::see(sim::Instant now, Observation const& fact)
@@ -15,14 +18,7 @@ void GroupFigures::see(sim::Instant now, Observation const& fact)
         return processed(now, *done);
     check::ProcessedRecords::observe_abandonment(fact, groups_);
     if (auto const* state = get_if<GroupStateChanged>(&fact)) {
-        Group& group = groups_.of_group(state->group);
-        bool const settled = state->to == GroupState::stable || state->to == GroupState::empty;
-        if (!settled && !group.unsettled_since)
-            group.unsettled_since = now;
-        if (state->to == GroupState::stable && group.unsettled_since)
-            settle(group.result, now - *group.unsettled_since);
-        if (settled)
-            group.unsettled_since.reset();
+        change_state(now, *state);
     } else if (auto const* use = get_if<ExternalGroupUse>(&fact)) {
         external_.insert(use->group);
     } else if (auto const* got = get_if<PartitionsAssigned>(&fact)) {
@@ -38,6 +34,7 @@ void GroupFigures::see(sim::Instant now, Observation const& fact)
         count = std::max(count, change->partition.partition + 1);
     } else if (auto const* topic = get_if<TopicDeleted>(&fact)) {
         deleted_topics_.push_back({topic->name, topic->topic, partition_counts_[topic->topic]});
+        deletions_.emplace(topic->topic, now);
     } else if (auto const* counts = get_if<OffsetCommitted>(&fact)) {
         committed(*counts);
     } else if (auto const* deleted = get_if<OffsetDeleted>(&fact)) {
@@ -47,11 +44,35 @@ void GroupFigures::see(sim::Instant now, Observation const& fact)
     }
 }
 
-void GroupFigures::settle(GroupResult& result, sim::Duration took)
+void GroupFigures::change_state(sim::Instant now, GroupStateChanged const& change)
 {
-    ++result.rebalances;
-    result.rebalancing = result.rebalancing + took;
-    result.longest_rebalance = std::max(result.longest_rebalance, took);
+    Group& group = groups_.of_group(change.group);
+    if (!is_settled(change.to)) {
+        group.unsettled_since = group.unsettled_since.value_or(now);
+    } else if (auto const since = std::exchange(group.unsettled_since, std::nullopt)) {
+        group.result.longest_rebalance = std::max(group.result.longest_rebalance, now - *since);
+        group.result.rebalancing = group.result.rebalancing + (now - *since);
+        group.result.rebalances += change.to == GroupState::stable ? 1 : 0;
+    }
+}
+
+void GroupFigures::plan_stops(Scenario const& scenario)
+{
+    for (Workload const& workload : scenario.workloads) {
+        sim::Instant& stop = stops_[group_id_of(workload)];
+        stop =
+            std::max(stop, workload.stop ? sim::Instant{} + *workload.stop : sim::Instant::never());
+    }
+}
+
+sim::Duration GroupFigures::idle_time(std::string const& group, TopicId topic, sim::Instant since,
+                                      sim::Instant now) const
+{
+    if (auto const stop = stops_.find(group); stop != stops_.end())
+        now = std::min(now, stop->second);
+    if (auto const deletion = deletions_.find(topic); deletion != deletions_.end())
+        now = std::min(now, deletion->second);
+    return std::max(now, since) - since;
 }
 
 void GroupFigures::acknowledged(sim::Instant now, RecordsAcknowledged const& fact)
@@ -123,7 +144,8 @@ void GroupFigures::assigned(sim::Instant now, PartitionsAssigned const& fact)
     for (TopicPartition const id : fact.owned) {
         Owned& partition = group.partitions[id];
         if (partition.idle_since)
-            group.result.idle = group.result.idle + (now - *partition.idle_since);
+            group.result.idle =
+                group.result.idle + idle_time(fact.group, id.topic, *partition.idle_since, now);
         partition.idle_since.reset();
         if (partition.before && *partition.before != fact.client)
             ++group.result.moved;
@@ -211,8 +233,12 @@ std::vector<GroupResult> GroupFigures::results(sim::Instant now) const
         result.external = external_.contains(name.group);
         result.partitions = group.partitions.size();
         for (auto const& [id, partition] : group.partitions)
-            if (partition.idle_since && !group.working.empty())
-                result.idle = result.idle + (now - *partition.idle_since);
+            if (partition.idle_since)
+                result.idle =
+                    result.idle + idle_time(name.group, id.topic, *partition.idle_since, now);
+        if (group.unsettled_since)
+            result.longest_rebalance =
+                std::max(result.longest_rebalance, now - *group.unsettled_since);
     });
     return results;
 }

@@ -21,8 +21,11 @@
 
 namespace odradek::kafka {
 
+struct Scenario;
+
 class GroupFigures {
 public:
+    void plan_stops(Scenario const& scenario);
     void see(sim::Instant now, Observation const& fact);
     void acknowledged(sim::Instant now, RecordsAcknowledged const& fact);
     // A client's process is gone, without having said so.
@@ -80,8 +83,13 @@ private:
     void assigned(sim::Instant now, PartitionsAssigned const& fact);
     void gave_back(sim::Instant now, std::string const& group, std::uint32_t client,
                    std::vector<TopicPartition> const& partitions);
-    static void settle(GroupResult& result, sim::Duration took);
+    void change_state(sim::Instant now, GroupStateChanged const& change);
+    // The part of the time since `since` in which the group was meant to read the topic.
+    sim::Duration idle_time(std::string const& group, TopicId topic, sim::Instant since,
+                            sim::Instant now) const;
 
+    std::map<std::string, sim::Instant> stops_;  // The latest `stop` of each group.
+    std::map<TopicId, sim::Instant> deletions_;
     std::set<std::string> external_;
     std::map<TopicId, std::int32_t> partition_counts_;
     std::vector<DeletedTopic> deleted_topics_;

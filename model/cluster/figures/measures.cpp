@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/figures/metrics.h"
+#include "model/scenario/conditions/metric_table.h"
 
 namespace odradek::kafka {
 
@@ -20,35 +21,19 @@ std::string quantity_text(std::int64_t value, Quantity::Unit unit)
 // Whether the metric is cumulative, so that a window measures its increase.
 bool is_count(MetricBound const& bound)
 {
-    if (bound.metric.starts_with("tiered.uploads") || bound.metric.starts_with("tiered.reads"))
-        return true;
-    if (bound.metric.starts_with("share."))
-        return bound.metric.starts_with("share.records.") || bound.metric.ends_with("deliveries") ||
-               bound.metric == "share.acknowledgements.failed" ||
-               bound.metric == "share.dead-letters" || bound.metric == "share.window.full.time";
-    return is_latency(bound) || bound.metric.starts_with("produce.records.") ||
-           bound.metric == "client.throttle.time" || bound.metric == "directory.moves";
+    MetricRow const& row = metric_row(bound.metric);
+    return row.kind == MetricKind::counter || row.is_distribution();
 }
 
 // Without a window, most statistics of a gauge need samples from the whole run.
 bool needs_samples(MetricBound const& bound, Statistic statistic)
 {
-    bool const is_gauge =
-        is_metadata_gauge(bound.metric) || bound.metric.starts_with("consumer.") ||
-        bound.metric == "share.lag" || bound.metric == "share.start-offset" ||
-        bound.metric.starts_with("tiered.local.") || bound.metric.starts_with("tiered.remote.") ||
-        bound.metric.starts_with("tiered.copy-lag.") || bound.metric == "directory.replicas" ||
-        bound.metric == "directory.log.bytes" || bound.metric == "directory.disk.bytes";
+    bool const is_gauge = metric_row(bound.metric).kind == MetricKind::gauge;
     return bound.window ||
            (is_gauge && statistic != Statistic::last && statistic != Statistic::total);
 }
 
 }  // namespace
-
-bool is_metadata_gauge(std::string const& metric)
-{
-    return metric == "brokers.alive" || metric == "partition.isr" || metric == "partition.leader";
-}
 
 bool is_sampled(MetricBound const& bound)
 {
@@ -86,7 +71,7 @@ void Measures::look(sim::Instant time, Read const& read)
 void Measures::follow_metadata(Read const& read)
 {
     for (std::size_t i = 0; i < measures_.size(); ++i)
-        if (measures_[i].is_open() && is_metadata_gauge(bounds_[i].metric))
+        if (measures_[i].is_open() && metric_row(bounds_[i].metric).has(MetricRow::of_metadata))
             if (std::optional<std::int64_t> const value = read(bounds_[i]).value)
                 measures_[i].include_in_range(*value);
 }
@@ -100,10 +85,9 @@ void Measures::end(sim::Instant time, Read const& read)
             measures_[i].look(time, read(bounds_[i]));
 }
 
-std::vector<ExpectationResult> Measures::judge(Read const& read) const
+Findings Measures::judge(Read const& read) const
 {
-    std::vector<ExpectationResult> results;
-    using Kind = ExpectationResult::Kind;
+    Findings results;
     for (std::size_t i = 0; i < measures_.size(); ++i) {
         MetricBound const& bound = bounds_[i];
         Measure::Reading const at_end = bound.window ? Measure::Reading{} : read(bound);
@@ -114,14 +98,15 @@ std::vector<ExpectationResult> Measures::judge(Read const& read) const
                 is_latency(bound)                ? latency_statistic(latency, limit.of)
                 : needs_samples(bound, limit.of) ? measure.value(limit.of)
                                                  : at_end.value;
-            if (bound.window && limit.of == Statistic::total && bound.metric.starts_with("group."))
+            if (bound.window && limit.of == Statistic::total &&
+                metric_row(bound.metric).kind == MetricKind::total)
                 value = measure.increase();
             if (!value && is_outage(bound))
                 value = 0;
             Quantity::Unit const unit = limit.max   ? limit.max->unit
                                         : limit.min ? limit.min->unit
                                                     : Quantity::Unit::count;
-            ExpectationResult result{Kind::metric, {}, true, {}};
+            Finding result = Finding::expectation(Finding::Source::bound, {}, false, {});
             result.name = fmt::format("{} {}", bound.metric, to_string(limit.of));
             if (limit.min)
                 result.name += " >= " + quantity_text(limit.min->value, unit);
@@ -130,20 +115,22 @@ std::vector<ExpectationResult> Measures::judge(Read const& read) const
             if (bound.window)
                 result.name += fmt::format(" from {} to {}", sim::to_string(bound.window->first),
                                            sim::to_string(bound.window->second));
-            result.held = value && (!limit.min || *value >= limit.min->value) &&
+            bool is_met = value && (!limit.min || *value >= limit.min->value) &&
                           (!limit.max || *value <= limit.max->value);
-            result.detail = value ? fmt::format("measured {}", quantity_text(*value, unit))
-                                  : "nothing was measured";
+            result.what = value ? fmt::format("measured {}", quantity_text(*value, unit))
+                                : "nothing was measured";
             bool const too_late = bound.window && sim::Instant{} + bound.window->first >= end_;
             bool const had_subject =
                 bound.window ? measure.had_subject() : at_end.subjects.started != 0;
-            if (too_late ? value.has_value() : result.held && value == 0 && !had_subject) {
-                result.held = result.vacuous = true;
-                result.detail = too_late ? "the run ended before the window"
-                                         : "no matching client or partition was active";
+            if (too_late ? value.has_value() : is_met && value == 0 && !had_subject) {
+                is_met = result.is_vacuous = true;
+                result.what = too_late ? "the run ended before the window"
+                                       : "no matching client or partition was active";
             } else if (value)
                 result.measured = Quantity{unit, *value};
             result.bound = i;
+            if (is_met)
+                result.kind = FindingKind::met;
             results.push_back(std::move(result));
         }
     }

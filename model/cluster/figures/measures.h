@@ -26,7 +26,7 @@ public:
     void follow_metadata(Read const& read);
     // Closes all windows at the end of the run.
     void end(sim::Instant time, Read const& read);
-    std::vector<ExpectationResult> judge(Read const& read) const;
+    Findings judge(Read const& read) const;
 
 private:
     std::vector<MetricBound> bounds_;
@@ -37,7 +37,5 @@ private:
 
 // Whether the bound needs more than the metric's final value.
 bool is_sampled(MetricBound const& bound);
-// Whether only the controller's metadata determines the metric.
-bool is_metadata_gauge(std::string const& metric);
 
 }  // namespace odradek::kafka

@@ -4,7 +4,7 @@
 
 #include "model/cluster/figures/metrics.h"
 #include "model/cluster/process.h"
-#include "model/scenario/extensions.h"
+#include "model/scenario/conditions/metric_table.h"
 
 namespace odradek::kafka {
 
@@ -18,42 +18,21 @@ bool has_selected_partition(TopicView const& topic, Labels const& labels)
     return false;
 }
 
-Measure::Subjects selected_topics(Labels const& labels, Situation const& cluster)
-{
-    Measure::Subjects topics{0, 0};
-    for (std::uint32_t id = 1; id < cluster.names.topics().size(); ++id) {
-        if (!names_it(labels, "topic", cluster.names.topics()[id]))
-            continue;
-        auto const topic = cluster.image().topic(TopicId{id});
-        topics.started += !topic || has_selected_partition(*topic, labels) ? 1 : 0;
-        topics.ended += topic ? 0 : 1;
-    }
-    return topics;
-}
-
 bool contributes_to(MetricBound const& bound, Roster::Client const& client,
                     Situation const& cluster)
 {
     Workload const& workload = cluster.workload(client);
-    Process const& process = cluster.engine.process(client.node);
+    Need const need = metric_row(bound.metric).need;
     if ((!bound.workload.empty() && bound.workload != workload.name) ||
         !names_it(bound.labels, "workload", workload.name))
         return false;
     if (std::holds_alternative<ExternalWorkload>(workload.is))
-        return cluster.scenario.external && !bound.metric.starts_with("produce.") &&
+        return cluster.scenario.external && meets(workload, need) && need != Need::producer &&
                (!bound.labels.contains("client") ||
                 cluster.names.has_client(bound.labels.at("client")));
-    if (!names_it(bound.labels, "client", cluster.name(client.node)))
-        return false;
-    if (bound.metric.starts_with("produce."))
-        return process.as<Producer>() != nullptr;
-    if (bound.metric.starts_with("share."))
-        return share_spec_of(workload) != nullptr &&
-               names_it(bound.labels, "group", share_spec_of(workload)->group);
-    Reader const* const reader = process.as<Reader>();
-    return !bound.metric.starts_with("group.") ||
-           (reader != nullptr && reader->group() != nullptr &&
-            names_it(bound.labels, "group", reader->group()->group()));
+    return meets(workload, need) && names_it(bound.labels, "client", cluster.name(client.node)) &&
+           (!metric_row(bound.metric).has_label("group") ||
+            names_it(bound.labels, "group", group_id_of(workload)));
 }
 
 Measure::Subjects selected_clients(MetricBound const& bound, Situation const& cluster,
@@ -73,7 +52,7 @@ Measure::Subjects selected_clients(MetricBound const& bound, Situation const& cl
     }
     for (auto const& [name, client] : figures.external().clients()) {
         std::string const& workload = workload_name_of(client.index, cluster);
-        if (bound.metric.starts_with("produce.") && client.counts.records_sent != 0 &&
+        if (metric_row(bound.metric).need == Need::producer && client.counts.records_sent != 0 &&
             names_it(bound.labels, "client", name) &&
             names_it(bound.labels, "workload", workload) &&
             (bound.workload.empty() || bound.workload == workload))
@@ -84,6 +63,19 @@ Measure::Subjects selected_clients(MetricBound const& bound, Situation const& cl
 
 }  // namespace
 
+Measure::Subjects selected_topics(Labels const& labels, Situation const& cluster)
+{
+    Measure::Subjects topics{0, 0};
+    for (std::uint32_t id = 1; id < cluster.names.topics().size(); ++id) {
+        if (!names_it(labels, "topic", cluster.names.topics()[id]))
+            continue;
+        auto const topic = cluster.image().topic(TopicId{id});
+        topics.started += !topic || has_selected_partition(*topic, labels) ? 1 : 0;
+        topics.ended += topic ? 0 : 1;
+    }
+    return topics;
+}
+
 Measure::Subjects subjects_of(MetricBound const& bound, Situation const& cluster,
                               Figures const& figures)
 {
@@ -91,12 +83,11 @@ Measure::Subjects subjects_of(MetricBound const& bound, Situation const& cluster
     for (auto const& monitor : figures.monitors())
         if (monitor->has_metric(metric) && !monitor->has_subject(bound.labels, cluster))
             return {0, 0};
-    if (is_outage(bound) ||
-        (metric.starts_with("directory.") && bound.labels.contains("partition")))
+    MetricRow const& row = metric_row(metric);
+    if (row.kind == MetricKind::outage ||
+        (row.has_label("directory") && bound.labels.contains("partition")))
         return selected_topics(bound.labels, cluster);
-    if (metric.starts_with("produce.records.") || metric.starts_with("client.") ||
-        metric.starts_with("group.") ||
-        (metric.starts_with("share.") && metric != "share.lag" && metric != "share.start-offset"))
+    if (is_workload_need(row.need) && row.kind != MetricKind::gauge && !row.is_distribution())
         return selected_clients(bound, cluster, figures);
     return {};  // The other metrics have no value without a subject.
 }

@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "model/cluster/process.h"
+#include "model/scenario/conditions/matching.h"
+#include "model/scenario/conditions/metric_table.h"
 
 namespace odradek::kafka {
 
@@ -35,9 +37,11 @@ template <class Visit>
 void for_each_named(MetadataImage const& image, Labels const& labels, Visit&& visit)
 {
     auto const number = labels.find("partition");
+    std::int64_t const wanted =
+        number == labels.end() ? -1 : canonical_number(number->second).value_or(-1);
     auto const of_topic = [&](TopicView const& topic) {
         for (std::int32_t i = 0; i < topic.partition_count(); ++i)
-            if (number == labels.end() || number->second == std::to_string(i))
+            if (number == labels.end() || i == wanted)
                 visit(TopicPartition{topic.id(), i}, topic.partition(i));
     };
     auto const name = labels.find("topic");
@@ -95,19 +99,15 @@ std::optional<std::int64_t> latency_statistic(LatencyHistogram const& latency, S
     return std::nullopt;
 }
 
-bool is_latency(MetricBound const& bound)
-{
-    return bound.metric == "produce.ack.latency" || bound.metric == open_time ||
-           bound.metric == end_to_end || is_outage(bound);
-}
+bool is_latency(MetricBound const& bound) { return metric_row(bound.metric).is_distribution(); }
 
 bool is_outage(MetricBound const& bound)
 {
-    return OutageFigures::of_metric(bound.metric).has_value();
+    return metric_row(bound.metric).kind == MetricKind::outage;
 }
 
 std::optional<std::int64_t> consumer_lag(Labels const& labels, Situation const& cluster,
-                                         GroupFigures const* groups, LagOrigin origin)
+                                         GroupFigures const& groups, LagOrigin origin)
 {
     std::optional<std::int64_t> lag;
     MetadataImage const& image = cluster.image();
@@ -116,10 +116,10 @@ std::optional<std::int64_t> consumer_lag(Labels const& labels, Situation const& 
             lag = lag.value_or(0) + std::max<std::int64_t>(leader->high_watermark() - position, 0);
     };
     std::map<std::string, std::map<TopicPartition, std::int64_t>> unassigned;  // By group.
-    if (groups != nullptr && !labels.contains("workload"))
-        for (std::string const& group : groups->external_groups())
+    if (!labels.contains("workload") && !labels.contains("client"))
+        for (std::string const& group : groups.external_groups())
             if (names_it(labels, "group", group))
-                unassigned[group] = groups->committed_offsets(group);
+                unassigned[group] = groups.committed_offsets(group);
     for (Roster::Client const& client : cluster.roster.plans()) {
         Reader const* reader = cluster.engine.process(client.node).as<Reader>();
         if (reader == nullptr || !names_it(labels, "client", reader->name()) ||
@@ -128,9 +128,9 @@ std::optional<std::int64_t> consumer_lag(Labels const& labels, Situation const& 
         std::string const group = reader->group() != nullptr ? reader->group()->group() : "";
         if (!names_it(labels, "group", group))
             continue;
-        if (groups != nullptr && !group.empty()) {
-            if (!unassigned.contains(group))
-                unassigned[group] = groups->committed_offsets(group);
+        if (!group.empty()) {
+            if (!unassigned.contains(group) && !labels.contains("client"))
+                unassigned[group] = groups.committed_offsets(group);
             if (!cluster.engine.running(client.node))
                 continue;
         }
@@ -195,8 +195,7 @@ std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& 
         return alive;
     }
     if (metric.starts_with("consumer."))
-        return consumer_lag(labels, cluster,
-                            labels.contains("client") ? nullptr : &figures.groups(),
+        return consumer_lag(labels, cluster, figures.groups(),
                             metric == "consumer.lag" ? LagOrigin::position
                                                      : LagOrigin::first_unprocessed);
     if (metric == open_time || metric == "produce.ack.latency") {  // The longest.
@@ -241,24 +240,27 @@ std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& 
                                                          : client.counts.records_unknown);
         return sum;
     }
-    if (!metric.starts_with("partition."))
-        return std::nullopt;  // It belongs to a feature that the scenario does not use.
-    // Of partitions: the smallest of those that the labels name.
     std::optional<std::int64_t> least;
-    auto const look = [&](TopicPartition id, PartitionRegistration const& partition) {
-        std::optional<std::int64_t> value;
-        if (metric == "partition.isr")
-            value = static_cast<std::int64_t>(partition.isr.size());
-        else if (metric == "partition.leader")
-            value = partition.leader.value;
-        else if (Log const* const leader = cluster.log(partition.leader, id))
-            value = metric == "partition.log-end" ? leader->end().value
-                                                  : leader->high_watermark().value;
-        if (value)
-            least = std::min(least.value_or(*value), *value);
-    };
-    for_each_named(cluster.image(), labels, look);
-    return least;
+    if (metric_row(metric).has(MetricRow::of_each_partition))
+        for_each_partition_value(metric, labels, cluster, [&](TopicPartition, std::int64_t value) {
+            least = std::min(least.value_or(value), value);
+        });
+    return least;  // Any other metric belongs to a feature that the scenario does not use.
+}
+
+void for_each_partition_value(std::string_view metric, Labels const& labels,
+                              Situation const& cluster,
+                              std::function<void(TopicPartition, std::int64_t)> const& visit)
+{
+    bool const is_isr = metric == "partition.isr";
+    bool const is_leader = metric == "partition.leader";
+    bool const is_log_end = metric == "partition.log-end";
+    for_each_named(cluster.image(), labels, [&](TopicPartition id, auto const& partition) {
+        if (is_isr || is_leader)
+            visit(id, is_isr ? std::ssize(partition.isr) : partition.leader.value);
+        else if (Log const* const log = cluster.log(partition.leader, id))
+            visit(id, is_log_end ? log->end().value : log->high_watermark().value);
+    });
 }
 
 bool measures_reading(Scenario const& scenario)

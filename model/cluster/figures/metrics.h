@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -22,12 +23,16 @@ std::uint64_t abandoned_records(NodeId node, Situation const& cluster);
 // Returns nullopt if the metric has no value yet.
 std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& labels,
                                          Situation const& cluster, Figures const& figures);
+// For a metric with MetricRow::of_each_partition. A partition without a value is omitted.
+void for_each_partition_value(std::string_view metric, Labels const& labels,
+                              Situation const& cluster,
+                              std::function<void(TopicPartition, std::int64_t)> const& visit);
 enum class LagOrigin : std::uint8_t { position, first_unprocessed };
 // How far readers are behind the leaders' high watermarks, over the partitions that the labels
 // name.
-// With `groups`, a partition that no running member reads counts from its committed offset.
+// A group's partition that no running member reads counts from its committed offset.
 std::optional<std::int64_t> consumer_lag(Labels const& labels, Situation const& cluster,
-                                         GroupFigures const* groups = nullptr,
+                                         GroupFigures const& groups,
                                          LagOrigin origin = LagOrigin::position);
 
 // A metric such as "group.records.repeated" over the groups that match the labels: the sum for a
@@ -47,6 +52,8 @@ Measure::Reading reading(MetricBound const& bound, Situation const& cluster,
 // Like reading(), for the end of the run: the outcome of pending records then counts as unknown.
 Measure::Reading final_reading(MetricBound const& bound, Situation const& cluster,
                                Figures const& figures, std::vector<ClientResult> const& clients);
+// Counts the topics that have, or may have had, a partition which the labels select.
+Measure::Subjects selected_topics(Labels const& labels, Situation const& cluster);
 // Counts the clients or topics that the bound's labels have selected so far.
 Measure::Subjects subjects_of(MetricBound const& bound, Situation const& cluster,
                               Figures const& figures);

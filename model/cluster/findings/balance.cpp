@@ -32,14 +32,14 @@ private:
     {
         check::RecordAccount const& records = *result().records;
         std::uint64_t const lost =
-            excess(records.lost + records.unreadable, reported(FindingKind::lost, ""));
+            excess(records.lost + records.unreadable, reported("lost-write unseen", ""));
         // Timing decides which of the two invariants a missing record violates.
         add(FindingKind::lost, "lost-write", lost,
             fmt::format("{} {} lost or unreadable after the acknowledgement", counted_records(lost),
                         lost == 1 ? "is" : "are"))
-            .acceptance = std::max(acceptance_of("lost-write"), acceptance_of("unseen"));
-        std::uint64_t const copies =
-            excess(records.duplicated, reported(FindingKind::duplicates, ""));
+            .acceptance = acceptance_of("lost-write") == Acceptance::none ? acceptance_of("unseen")
+                                                                          : Acceptance::unchecked;
+        std::uint64_t const copies = excess(records.duplicated, reported("duplicate", ""));
         add(FindingKind::duplicates, "duplicate", copies,
             fmt::format("the log has {} twice", counted_records(copies)))
             .acceptance = acceptance_of("duplicate");
@@ -67,19 +67,22 @@ private:
                             rate(backlog.arrived)),
                 harmless_if(backlog.has_ended, Harmless::ended));
         finding.duration = time;
-        explain_wait(finding, backlog.workload,
-                     backlog.is_producer ? WorkloadDelays::Role::producer
-                                         : WorkloadDelays::Role::consumer);
+        delays::Reason const* const wait = main_wait(
+            finding.kind, backlog.workload,
+            backlog.is_producer ? WorkloadDelays::Role::producer : WorkloadDelays::Role::consumer);
+        if (wait != nullptr) {
+            finding.mechanism = "; " + wait->detail + suffix_of(wait->limit);
+            finding.settings = wait->limit.key;
+        }
         // More members help only if the records wait for processing.
-        bool const is_compute_bound = finding.mechanism.empty()
-                                          ? !has_disturbance(run().steps)
-                                          : finding.settings.starts_with("processing");
+        bool const is_compute_bound =
+            wait == nullptr
+                ? !has_disturbance(run().steps)
+                : wait->limit.key == "processing" || wait->limit.key == "processingPerRecord";
         if (is_compute_bound && !backlog.remedy.empty()) {
-            finding.mechanism = ": " + backlog.remedy;
+            finding.mechanism = "; " + backlog.remedy;
             finding.settings += " members";
         }
-        if (!finding.mechanism.empty())
-            finding.mechanism.front() = ';';
     }
 
     // One finding for each topic, with its longest outage.

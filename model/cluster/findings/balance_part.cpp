@@ -5,8 +5,11 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/catalog/laws.h"
 #include "model/cluster/outcome/amount_text.h"
+#include "model/cluster/outcome/traffic.h"
+#include "sim/ensure.h"
 
 namespace odradek::kafka {
 
@@ -17,7 +20,8 @@ std::string BalancePart::counted_records(std::uint64_t count)
 
 std::uint64_t BalancePart::excess(std::uint64_t all, std::uint64_t part)
 {
-    return all - std::min(all, part);
+    ENSURE(part <= all, "the balance balances: no record is counted twice");
+    return all - part;
 }
 
 void BalancePart::set_owner(std::string account, check::Subject subject)
@@ -35,10 +39,8 @@ Finding& BalancePart::add(FindingKind kind, std::string name, std::uint64_t coun
     finding.unit = "record";
     finding.account = account_;
     finding.subject = subject_;
-    if (harmless) {
-        finding.acceptance = Acceptance::harmless;
-        finding.harmless = *harmless;
-    }
+    if (harmless)
+        finding.excuse(*harmless);
     return finding;
 }
 
@@ -47,13 +49,13 @@ std::optional<Harmless> BalancePart::harmless_if(bool condition, Harmless reason
     return condition ? std::optional{reason} : std::nullopt;
 }
 
-std::uint64_t BalancePart::reported(FindingKind kind, std::string const& group) const
+std::uint64_t BalancePart::reported(std::string_view invariants, std::string const& group) const
 {
     std::uint64_t count = 0;
-    for (check::Violation const& violation : result_.violations)
-        if (violation.subject.group == group && kind_of_failure(violation.name) == kind &&
-            (!group.empty() || violation.subject.workload.empty()))
-            count += violation.count;
+    for (Finding const& finding : result_.findings)
+        if (finding.is_violation() && finding.kind != FindingKind::property &&
+            finding.subject.group == group && lists_name(invariants, finding.name))
+            count += finding.count;
     return count;
 }
 
@@ -90,13 +92,28 @@ void BalancePart::explain(Finding& finding, WorkloadDelays::Role role,
     }
 }
 
-bool BalancePart::has_traffic_at_end() const
+bool BalancePart::is_cut_off(Workload const& workload, std::uint64_t records) const
 {
-    return run_.scenario.run.settle == sim::Duration{} ||
-           std::ranges::any_of(run_.scenario.workloads, [&](Workload const& workload) {
-               return std::holds_alternative<ProducerWorkload>(workload.is) && workload.stop &&
-                      sim::Instant{} + *workload.stop > result_.end;
-           });
+    Scenario const& scenario = run_.scenario;
+    if (scenario.run.settle == sim::Duration{})
+        return true;
+    // A record that was due before the settle phase has had all of that phase to finish.
+    sim::Duration const recent = result_.end - (sim::Instant{} + run_.duration) + notable_delay;
+    std::uint64_t excused = 0;
+    for (Workload const& source : scenario.workloads) {
+        if (!sends_after(source, result_.end) || !feeds(source, workload, scenario))
+            continue;
+        std::optional<Rate> rate = std::get<ProducerWorkload>(source.is).rate;
+        for (Deed const& step : run_.steps)
+            if (auto const* const change = std::get_if<SetWorkloadDetails>(&step.action.with);
+                change != nullptr && change->workload == source.name && !step.action.lasts)
+                rate.reset();
+        if (!rate || rate->per == sim::Duration{})
+            return true;
+        excused +=
+            static_cast<std::uint64_t>((recent / rate->per + 1) * rate->events * source.count);
+    }
+    return records <= excused;
 }
 
 bool BalancePart::has_backlog(std::string const& account) const
@@ -106,22 +123,22 @@ bool BalancePart::has_backlog(std::string const& account) const
     });
 }
 
-void BalancePart::explain_wait(Finding& finding, std::string const& workload,
-                               WorkloadDelays::Role role) const
+delays::Reason const* BalancePart::main_wait(FindingKind kind, std::string const& workload,
+                                             WorkloadDelays::Role role) const
 {
     if (!result_.delays)
-        return;
+        return nullptr;
+    delays::Reason const* reason = nullptr;
     for (WorkloadDelays const& waits : result_.delays->workloads) {
         bool const is_unfinished =
-            finding.kind == FindingKind::unread || !waits.longest ||
+            kind == FindingKind::unread || !waits.longest ||
             (waits.unfinished && waits.unfinished->total() > waits.longest->total());
         auto const& delay = is_unfinished ? waits.unfinished : waits.longest;
         if (waits.name != workload || waits.role != role || !delay || delay->parts.empty())
             continue;
-        auto const& reason = std::ranges::max_element(delay->parts, {}, &DelayPart::time)->reason;
-        finding.mechanism = ": " + reason.detail + suffix_of(reason.limit);
-        finding.settings = reason.limit.key;
+        reason = &std::ranges::max_element(delay->parts, {}, &DelayPart::time)->reason;
     }
+    return reason;
 }
 
 }  // namespace odradek::kafka

@@ -21,6 +21,7 @@ public:
 
 protected:
     static std::string counted_records(std::uint64_t count);
+    // Asserts that the balance balances: `part` is a part of `all`.
     static std::uint64_t excess(std::uint64_t all, std::uint64_t part);
     static std::optional<Harmless> harmless_if(bool condition, Harmless reason);
 
@@ -32,18 +33,21 @@ protected:
     Finding& add(FindingKind kind, std::string name, std::uint64_t count, std::string text,
                  std::optional<Harmless> harmless = {});
 
-    // The records that violations of this kind count for the group, or without one, for the log.
-    std::uint64_t reported(FindingKind kind, std::string const& group) const;
+    // The records that violations of these invariants count for the group, or without one, for the
+    // log. The names are separated by spaces.
+    std::uint64_t reported(std::string_view invariants, std::string const& group) const;
     Acceptance acceptance_of(std::string_view invariant) const;
-    bool has_traffic_at_end() const;
+    // Whether the records that a workload has left can all stem from traffic that reaches it, and
+    // that the end of the run has cut off.
+    bool is_cut_off(Workload const& workload, std::uint64_t records) const;
     bool has_backlog(std::string const& account) const;
 
-    // These two set the mechanism if delays were tracked: the most frequent reason for the
-    // outcomes, and the largest wait of the workload's slowest record.
+    // These two need tracked delays. The first sets the mechanism to the most frequent reason for
+    // the outcomes. The second returns the largest wait of the workload's slowest record, or null.
     void explain(Finding& finding, WorkloadDelays::Role role,
                  std::initializer_list<check::InputOutcome> outcomes) const;
-    void explain_wait(Finding& finding, std::string const& workload,
-                      WorkloadDelays::Role role) const;
+    delays::Reason const* main_wait(FindingKind kind, std::string const& workload,
+                                    WorkloadDelays::Role role) const;
 
 private:
     BalanceInputs const& run_;

@@ -9,6 +9,7 @@
 #include "model/cluster/outcome/amount_text.h"
 #include "model/cluster/outcome/control_run.h"
 #include "model/cluster/outcome/results.h"
+#include "model/scenario/conditions/needs.h"
 
 namespace odradek::kafka {
 
@@ -156,7 +157,9 @@ private:
                      harmless_if(is_stopped(account), Harmless::stopped));
         if (!expired.is_harmless())
             expired.acceptance = Acceptance::unchecked;
-        add_part("expired", excess(skipped(SkipReason::retention), consumption.expired),
+        // A transform's input can also expire after it was read, if its transaction aborts.
+        std::uint64_t const deleted = skipped(SkipReason::retention);
+        add_part("expired", deleted - std::min(deleted, consumption.expired),
                  "they were deleted before it started", Harmless::before_start);
         // Only a transform has further skips: the inputs that it read, but has no output for.
         add_part("input-removed", rest,
@@ -168,9 +171,14 @@ private:
     {
         char const* const invariant =
             account.kind == Account::Kind::share_group ? "share-record-skipped" : "lost-processing";
-        std::uint64_t const lost =
-            excess(account.inputs[InputOutcome::lost],
-                   account.is_group() ? reported(FindingKind::lost, account.name) : 0);
+        std::uint64_t const all = account.inputs[InputOutcome::lost];
+        std::uint64_t known = account.is_group() ? reported(invariant, account.name) : 0;
+        // A transform's violation also counts the outputs that its account cannot follow.
+        if (std::ranges::any_of(run().scenario.workloads, [&](Workload const& workload) {
+                return meets(workload, Need::transform) && group_id_of(workload) == account.name;
+            }))
+            known = std::min(known, all);
+        std::uint64_t const lost = excess(all, known);
         Finding& finding =
             add(FindingKind::lost, invariant, lost,
                 fmt::format("{} {} {} of {}", account_title(account),
@@ -219,9 +227,11 @@ private:
 
     void add_repeats(Account const& account, Workload const& workload)
     {
+        // The account counts records, and the violation each further processing of one.
+        std::uint64_t const records = account.inputs[InputOutcome::repeated];
         std::uint64_t const count =
-            excess(account.inputs[InputOutcome::repeated],
-                   account.is_group() ? reported(FindingKind::duplicates, account.name) : 0);
+            records -
+            std::min(records, account.is_group() ? reported("double-processing", account.name) : 0);
         if (count == 0)
             return;
         bool const is_promised = promises_no_repeat(workload);
@@ -289,9 +299,11 @@ private:
         add_own_offsets(account, workload);
         if (account.kind == Account::Kind::share_group)
             add_refused_jobs(account);
-        std::uint64_t const aborted =
-            excess(account.aborted_processed,
-                   account.is_group() ? reported(FindingKind::aborted_reads, account.name) : 0);
+        // These invariants count reads, so their violation covers all that were then processed.
+        bool const is_reported =
+            account.is_group() &&
+            reported("G1a precommitted-read share-isolation", account.name) != 0;
+        std::uint64_t const aborted = is_reported ? 0 : account.aborted_processed;
         char const* const level = account.kind == Account::Kind::share_group
                                       ? "share.isolation.level"
                                       : "isolation.level";
@@ -310,13 +322,17 @@ private:
             return;  // They do not report their processing.
         std::uint64_t const unread = account.inputs[InputOutcome::unknown];
         bool const is_planned =
-            is_stopped(account) || (has_traffic_at_end() && !has_backlog(account.name));
+            is_stopped(account) || (is_cut_off(workload, unread) && !has_backlog(account.name));
         Finding& rest = add(FindingKind::unread, "unread", unread,
                             fmt::format("{} had not processed {} of {} when the run ended", title,
                                         unread, counted_records(account.inputs.total())),
                             harmless_if(is_planned, Harmless::stopped));
-        if (!is_planned)
-            explain_wait(rest, workload.name, WorkloadDelays::Role::consumer);
+        if (delays::Reason const* const wait =
+                main_wait(rest.kind, workload.name, WorkloadDelays::Role::consumer);
+            wait != nullptr && !is_planned) {
+            rest.mechanism = ": " + wait->detail + suffix_of(wait->limit);
+            rest.settings = wait->limit.key;
+        }
     }
 };
 

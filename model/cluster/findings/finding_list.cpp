@@ -1,103 +1,83 @@
 #include "model/cluster/findings/finding_list.h"
 
 #include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
 
 namespace odradek::kafka {
 
 namespace {
 
-Acceptance allowed_if(bool is_expected)
+constexpr char const* unfinished_run_name = "run-unfinished";
+
+int position_in_list(Finding const& finding)
 {
-    return is_expected ? Acceptance::allowed : Acceptance::none;
+    if (finding.is_violation())
+        return 0;
+    if (finding.is_expect_entry())
+        return 1;
+    if (finding.is_measured())
+        return 2;
+    if (finding.is_notice())
+        return finding.is_doubt() ? 3 : 4;
+    return 5;
 }
 
-Finding finding_of_violation(check::Violation const& violation)
+Finding doubt_of_unreached(Finding const& missed, std::size_t runs)
 {
-    Finding finding(violation.is_property ? FindingKind::property : kind_of_failure(violation.name),
-                    Finding::Source::violation, violation.name, violation.what);
-    finding.subject = violation.subject;
-    finding.count = violation.count;
-    finding.unit = violation.unit;
-    finding.time = violation.time;
-    finding.because = violation.because;
-    finding.facts = violation.facts;
-    finding.events = violation.events;
-    finding.records = violation.records;
-    finding.signature = violation.signature;
-    finding.item_id = violation.item_id;
-    return finding;
-}
-
-Finding finding_of_expectation(ExpectationResult const& expectation)
-{
-    using Kind = ExpectationResult::Kind;
-    Finding finding(FindingKind::bound, Finding::Source::count_limit, expectation.name,
-                    expectation.detail);
-    if (expectation.kind == Kind::metric)
-        finding.source = Finding::Source::bound;
-    if (expectation.kind == Kind::final_state) {
-        finding.source = Finding::Source::final_state;
-        finding.kind = kind_of_failure(expectation.name);
-    }
-    finding.measured = expectation.measured;
-    finding.bound = expectation.bound;
-    finding.unreached_in = expectation.partition;
-    return finding;
+    bool const is_condition = missed.source == Finding::Source::sometimes;
+    std::string const problem =
+        !is_condition
+            ? missed.what + (runs == 1 ? "" : fmt::format(" (no effect in {} runs)", runs))
+        : runs == 1
+            ? "this `sometimes` condition was not reached"
+            : fmt::format("this `sometimes` condition was not reached in any of the {} runs", runs);
+    char const* const remedy =
+        is_condition ? R"(correct it, run more seeds, or add "optional": true)"
+        : missed.step
+            ? R"(correct its trigger or target, run more seeds, or add "optional": true)"
+            : "shorten the intervals of its faults, widen its window or budget, or remove it";
+    std::string const label = is_condition             ? missed.name
+                              : !missed.step           ? "chaos"
+                              : missed.about().empty() ? fmt::format("step {}", *missed.step)
+                                                       : "step " + missed.about();
+    return Finding::doubt(
+        "not-reached", label,
+        fmt::format("{}{}; {}", missed.place.empty() ? "" : missed.place + ": ", problem, remedy));
 }
 
 }  // namespace
 
-Findings list_findings(RunResult const& result, std::vector<std::string> const& partitions)
+void add_violations(std::vector<check::Violation> const& violations, Names const& names,
+                    RunResult& result)
 {
-    Findings findings;
-    auto const add = [&](Finding finding, std::size_t index) -> Finding& {
-        finding.index = index;
-        if (finding.source != Finding::Source::violation)
-            finding.time = result.end;
-        return findings.emplace_back(std::move(finding));
-    };
-    for (std::size_t i = 0; i < result.violations.size(); ++i) {
-        Finding& finding = add(finding_of_violation(result.violations[i]), i);
-        finding.partition = i < partitions.size() ? partitions[i] : "";
-        finding.acceptance = allowed_if(i < result.expected.size() && result.expected[i]);
-    }
-    for (std::size_t i = 0; i < result.expectations.size(); ++i)
-        if (ExpectationResult const& expectation = result.expectations[i];
-            !expectation.held && expectation.kind != ExpectationResult::Kind::sometimes)
-            add(finding_of_expectation(expectation), i);
-    for (std::size_t i = 0; i < result.balance.size(); ++i)
-        add(result.balance[i], i);
-    for (std::size_t i = 0; i < result.notices.size(); ++i)
-        if (Notice const& notice = result.notices[i]; notice.untried) {
-            Finding& finding = add(
-                {FindingKind::inconclusive, Finding::Source::notice, notice.name, notice.what}, i);
-            finding.subject.workload = notice.about;
-            finding.acceptance = allowed_if(notice.expected);
-        }
-    if (!result.inconclusive_because.empty())
-        add({FindingKind::inconclusive, Finding::Source::simulator, "run-unfinished",
-             result.inconclusive_because},
-            0);
-    return findings;
+    for (check::Violation const& violation : violations)
+        result.findings.push_back(Finding::of_violation(violation, names));
 }
 
 bool fails_run(Finding const& finding)
 {
-    // The other measured findings break no promise of Kafka, so `run` only shows them.
-    constexpr std::array measured_kinds{FindingKind::lost, FindingKind::duplicates};
-    return finding.acceptance == Acceptance::none && finding.kind != FindingKind::inconclusive &&
-           (finding.source != Finding::Source::balance ||
-            std::ranges::count(measured_kinds, finding.kind) != 0);
+    return finding.acceptance == Acceptance::none &&
+           (finding.is_violation() || finding.is_unmet() ||
+            row_of(finding.kind).run == Fails::always);
 }
 
-bool is_inconclusive(Finding const& finding)
-{
-    return finding.kind == FindingKind::inconclusive && !finding.is_allowed();
-}
+bool is_inconclusive(Finding const& finding) { return finding.is_doubt() && !finding.is_allowed(); }
 
 void decide_verdict(RunResult& result)
 {
-    Findings const findings = list_findings(result, {});
+    Findings& findings = result.findings;
+    std::erase_if(findings, [](Finding const& finding) {
+        return finding.source == Finding::Source::simulator && finding.name == unfinished_run_name;
+    });
+    if (!result.inconclusive_because.empty())
+        findings.emplace_back(FindingKind::inconclusive, Finding::Source::simulator,
+                              unfinished_run_name, result.inconclusive_because);
+    for (Finding& finding : findings)
+        if (!finding.is_violation())
+            finding.time = result.end;
+    std::ranges::stable_sort(findings, {}, position_in_list);
     if (std::ranges::any_of(findings, fails_run))
         result.verdict = RunResult::Verdict::violated;
     else if (std::ranges::any_of(findings, is_inconclusive))
@@ -106,27 +86,36 @@ void decide_verdict(RunResult& result)
         result.verdict = RunResult::Verdict::held;
 }
 
-void allow_finding(Finding const& finding, RunResult& result)
+void leave_unfinished(RunResult& result, std::string reason)
 {
-    switch (finding.source) {
-    case Finding::Source::violation:
-        result.expected[finding.index] = true;
-        break;
-    case Finding::Source::final_state:
-    case Finding::Source::bound:
-    case Finding::Source::count_limit:
-        result.expectations[finding.index].held = true;
-        break;
-    case Finding::Source::notice:
-        result.notices[finding.index].expected = true;
-        break;
-    case Finding::Source::balance:
-        if (!finding.is_harmless())
-            result.balance[finding.index].acceptance = Acceptance::allowed;
-        break;
-    case Finding::Source::simulator:
-        break;
-    }
+    result.inconclusive_because = std::move(reason);
+    decide_verdict(result);
+}
+
+bool misses_too(Findings const& run, Finding const& missed)
+{
+    return std::ranges::any_of(run, [&](Finding const& other) {
+        return other.kind == FindingKind::unreached && other.source == missed.source &&
+               other.step == missed.step && (other.is_notice() || other.name == missed.name);
+    });
+}
+
+Findings never_reached(std::span<Findings const* const> runs)
+{
+    // A run that ended early reports no steps, so it shows nothing either way.
+    std::vector<Findings const*> finished(runs.begin(), runs.end());
+    std::erase_if(finished, [](Findings const* run) {
+        return find_named(*run, Finding::Source::simulator, unfinished_run_name) != nullptr;
+    });
+    Findings doubts;
+    if (finished.empty())
+        return doubts;
+    for (Finding const& missed : *finished.front())
+        if (missed.kind == FindingKind::unreached && !missed.is_allowed() &&
+            std::ranges::all_of(finished,
+                                [&](Findings const* run) { return misses_too(*run, missed); }))
+            doubts.push_back(doubt_of_unreached(missed, finished.size()));
+    return doubts;
 }
 
 }  // namespace odradek::kafka

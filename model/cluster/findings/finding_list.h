@@ -1,7 +1,7 @@
-// The findings of a run: its violations, unmet expectations and deciding notices, and the rest of
-// its balance. model/causes/findings.h adds their causes.
+// The verdict that follows from the findings of one run, and from those of a command's runs.
 #pragma once
 
+#include <span>
 #include <string>
 #include <vector>
 
@@ -10,17 +10,26 @@
 
 namespace odradek::kafka {
 
-// `partitions` has the partition name of each violation. Violations come first, in their order.
-Findings list_findings(RunResult const& result, std::vector<std::string> const& partitions);
+// Called once for a result, when the checkers have finished.
+void add_violations(std::vector<check::Violation> const& violations, Names const& names,
+                    RunResult& result);
 
-// The table of `run`, `sweep` and the library. An inconclusive run has not failed.
+// For `run`, `sweep` and the libraries. An inconclusive run has not failed.
 bool fails_run(Finding const& finding);
 bool is_inconclusive(Finding const& finding);
 
-// Derives the verdict from the findings. It can be called repeatedly.
+// Sorts the findings, and derives the verdict from them. It can be called repeatedly.
 void decide_verdict(RunResult& result);
 
-// Marks the finding's source as allowed, without deciding the verdict.
-void allow_finding(Finding const& finding, RunResult& result);
+// Sets `inconclusive_because`, and decides the verdict.
+void leave_unfinished(RunResult& result, std::string reason);
+
+// Whether `run` has not reached the same step or `sometimes`, for whatever reason.
+bool misses_too(Findings const& run, Finding const& missed);
+
+// One doubt for each step, `sometimes` or chaos section that is not optional, and that took effect
+// in none of a command's runs of one scenario. It has the place and the remedy. The verdict of a
+// single run never depends on this, so reruns with fewer steps stay conclusive.
+Findings never_reached(std::span<Findings const* const> runs);
 
 }  // namespace odradek::kafka

@@ -4,6 +4,5 @@ sources += files(
   'consumer_balance.cpp',
   'finding.cpp',
   'finding_list.cpp',
-  'notice_views.cpp',
   'producer_balance.cpp',
 )

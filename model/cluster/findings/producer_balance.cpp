@@ -76,7 +76,8 @@ private:
             fmt::format("{} of the {} that {} sent had neither succeeded nor failed when the run "
                         "ended",
                         sum.records_unsettled, counted_records(sum.records_sent), workload.name),
-            harmless_if(has_traffic_at_end() && !has_backlog(workload.name), Harmless::stopped));
+            harmless_if(is_cut_off(workload, sum.records_unsettled) && !has_backlog(workload.name),
+                        Harmless::stopped));
         add(FindingKind::failed_sends, "sends-abandoned", sum.records_abandoned,
             fmt::format("{} was killed or closed with {} pending, whose outcome is unknown",
                         workload.name, counted_records(sum.records_abandoned)),

@@ -46,7 +46,8 @@ DirectoryId directory_of(QuorumPlan const& quorum, NodeId node)
 BrokerId controller_id(Scenario const& scenario, std::int32_t index)
 {
     ClusterSpec const& cluster = scenario.cluster;
-    return BrokerId{(cluster.controllers.combined ? cluster.brokers.first_id : 3000) + index};
+    return BrokerId{
+        (cluster.controllers.combined ? cluster.brokers.first_id : first_controller_id) + index};
 }
 
 // The controllers get consecutive NodeIds, starting at `first`.

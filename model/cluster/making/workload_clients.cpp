@@ -16,6 +16,7 @@
 #include "model/cluster/making/stored_topics.h"
 #include "model/cluster/making/zookeeper_servers.h"
 #include "model/cluster/steps/admin_steps.h"
+#include "model/scenario/conditions/needs.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
@@ -30,13 +31,10 @@ sim::DiskQuality const any_disk;
 // "{member}" in a configuration is the client's number in its workload.
 std::string substitute_member(std::string text, std::string const& client)
 {
-    constexpr std::string_view placeholder = "{member}";
-    auto const at = text.find(placeholder);
     auto const bracket = client.rfind('[');
-    if (at != std::string::npos && bracket != std::string::npos)
-        text.replace(at, placeholder.size(),
-                     client.substr(bracket + 1, client.size() - bracket - 2));
-    return text;
+    return bracket == std::string::npos
+               ? text
+               : with_member_number(std::move(text), std::stoi(client.substr(bracket + 1)));
 }
 
 // An exclusive upper bound on the topic's key numbers; 0 if some records have no key.
@@ -244,7 +242,7 @@ bool has_quotas(Scenario const& scenario)
 {
     // External clients can set quotas, except in a migration, which does not simulate them.
     if (scenario.has_external_workload())
-        return migration_controller_count(scenario) == 0;
+        return !scenario.cluster.zookeeper || kraft_controller_count(scenario) == 0;
     return !scenario.quotas.empty() ||
            std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [](Step const& step) {
                auto const* const config = std::get_if<ConfigDetails>(&step.action.with);

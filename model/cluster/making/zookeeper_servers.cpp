@@ -15,6 +15,7 @@
 #include "model/cluster/making/workload_clients.h"
 #include "model/kafka/log/meta_properties.h"
 #include "model/kafka/metadata/zk_data.h"
+#include "model/scenario/conditions/needs.h"
 
 namespace odradek::kafka {
 
@@ -107,7 +108,7 @@ void add_zookeeper_servers(Engine& engine, Scenario const& scenario, std::uint64
                                make_broker(scenario, seed, BrokerId{id}, ensemble, configs)),
             {Roster::Role::broker});
     }
-    std::int32_t const controllers = migration_controller_count(scenario);
+    std::int32_t const controllers = kraft_controller_count(scenario);
     if (controllers == 0)
         return;
     zookeeper::Client::Config const client = ensemble_client(
@@ -121,14 +122,6 @@ void add_zookeeper_servers(Engine& engine, Scenario const& scenario, std::uint64
             engine.add_host("zookeeper-shell", "", sim::DiskQuality{}, storage), "zookeeper-shell",
             Process(zookeeper::Shell(client, std::move(deleted)))));
     }
-}
-
-std::int32_t migration_controller_count(Scenario const& scenario)
-{
-    for (Step const& step : scenario.timeline)
-        if (auto const* const details = std::get_if<MigrateDetails>(&step.action.with))
-            return details->controllers;
-    return 0;
 }
 
 Process zookeeper_server(NodeId node, Scenario const& scenario, std::uint64_t seed,

@@ -18,8 +18,6 @@ class Process;
 // Adds each server and its host, without starting it.
 void add_zookeeper_servers(Engine& engine, Scenario const& scenario, std::uint64_t seed,
                            sim::Storage* storage, Roster& roster);
-// The number of KRaft controllers that a migration step will start (KIP-866).
-std::int32_t migration_controller_count(Scenario const& scenario);
 // Creates the ZooKeeper-mode replacement for a broker, with the same files. If `migrating`, it also
 // registers with the KRaft controllers.
 Process zookeeper_server(NodeId node, Scenario const& scenario, std::uint64_t seed,

@@ -162,12 +162,12 @@ ResultTable DirectoryMonitor::move_table(Situation const& cluster, RunResult& re
                               byte_cell(bytes)});
     }
     if (!unfinished.empty())
-        result.notices.push_back(
-            {"step-unfinished", "",
-             fmt::format(
-                 "the move of {}{} was not complete when the run ended", unfinished[0],
-                 unfinished.size() == 1 ? "" : fmt::format(" and {} more", unfinished.size() - 1)),
-             timeline_moves_replicas(cluster.scenario)});
+        result.findings.push_back(Finding::notice(
+            "step-unfinished", "",
+            fmt::format(
+                "the move of {}{} was not complete when the run ended", unfinished[0],
+                unfinished.size() == 1 ? "" : fmt::format(" and {} more", unfinished.size() - 1)),
+            timeline_moves_replicas(cluster.scenario)));
     return table;
 }
 

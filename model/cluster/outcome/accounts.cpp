@@ -86,7 +86,6 @@ void close_accounts(AccountedRun const& run, check::ClusterEnd const& end, check
         check_account(account, end.time, checkers.verdicts(),
                       control ? counterpart(account, *control) : nullptr);
     }
-    result.violations = checkers.violations();
     result.properties = checkers.properties();
 }
 

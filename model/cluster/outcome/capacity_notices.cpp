@@ -59,14 +59,14 @@ std::string rejecting_setting(Error error, TopicConfig const& topic, std::size_t
 }
 
 void add_rejection_notices(TopicLimitFigures const& figures, Situation const& cluster,
-                           std::vector<Notice>& notices)
+                           Findings& notices)
 {
     std::set<std::string> reasons;
     auto const add = [&](TopicId topic, std::string const& reason) {
         if (!reason.empty() && reasons.insert(reason).second)
-            notices.push_back({"records-rejected", cluster.names.topic(topic),
-                               fmt::format("writes to topic {} were rejected: {}",
-                                           cluster.names.topic(topic), reason)});
+            notices.push_back(Finding::note("records-rejected", cluster.names.topic(topic),
+                                            fmt::format("writes to topic {} were rejected: {}",
+                                                        cluster.names.topic(topic), reason)));
     };
     // A producer retries some errors until its send times out.
     for (auto const& [rejection, config] : figures.rejections)
@@ -101,7 +101,7 @@ void add_rejection_notices(TopicLimitFigures const& figures, Situation const& cl
 // -- A full disk
 
 void add_disk_notice(NodeId node, TopicLimitFigures const& figures, Situation const& cluster,
-                     std::vector<Notice>& notices)
+                     Findings& notices)
 {
     constexpr std::int64_t most_bytes = std::numeric_limits<std::int64_t>::max() / 4;
     SpaceEstimate largest;
@@ -129,23 +129,23 @@ void add_disk_notice(NodeId node, TopicLimitFigures const& figures, Situation co
     }
     if (replicas == 0)
         return;
-    notices.push_back(
-        {"disk-too-small", cluster.name(node),
-         !unlimited.empty()
-             ? fmt::format(
-                   "the disk of {} is full, and no retention limits topic {} (cleanup.policy, "
-                   "retention.ms, retention.bytes)",
-                   cluster.name(node), unlimited)
-             : fmt::format("{} needs about {} for its {} at this write rate: {}, and a segment "
-                           "and the writes until its deletion come on top",
-                           cluster.name(node), byte_text(total), count_text(replicas, "replica"),
-                           largest.limit)});
+    notices.push_back(Finding::note(
+        "disk-too-small", cluster.name(node),
+        !unlimited.empty()
+            ? fmt::format(
+                  "the disk of {} is full, and no retention limits topic {} (cleanup.policy, "
+                  "retention.ms, retention.bytes)",
+                  cluster.name(node), unlimited)
+            : fmt::format("{} needs about {} for its {} at this write rate: {}, and a segment "
+                          "and the writes until its deletion come on top",
+                          cluster.name(node), byte_text(total), count_text(replicas, "replica"),
+                          largest.limit)));
 }
 
 // -- A replication throttle
 
 void add_throttle_notice(std::vector<Deed> const& steps, Situation const& cluster,
-                         std::vector<Notice>& notices)
+                         Findings& notices)
 {
     bool has_rate = false;
     bool has_replicas = false;
@@ -165,10 +165,11 @@ void add_throttle_notice(std::vector<Deed> const& steps, Situation const& cluste
     for (TopicView const& topic : cluster.image().topics())
         inspect(cluster.image().topic_configs(topic.name()));
     if (!has_replicas)
-        notices.push_back({"throttle-not-applied", "",
-                           "the replication throttle had no effect: its rate applies only to the "
-                           "replicas in a topic's leader.replication.throttled.replicas or "
-                           "follower.replication.throttled.replicas"});
+        notices.push_back(
+            Finding::note("throttle-not-applied", "",
+                          "the replication throttle had no effect: its rate applies only to the "
+                          "replicas in a topic's leader.replication.throttled.replicas or "
+                          "follower.replication.throttled.replicas"));
 }
 
 }  // namespace
@@ -182,8 +183,7 @@ void record_rejection(Error error, TopicId topic, Situation const& cluster,
             current_topic_config(topic, cluster.roster.brokers().front(), cluster));
 }
 
-void add_capacity_notices(RunHistory const& history, Situation const& cluster,
-                          std::vector<Notice>& notices)
+void add_capacity_notices(RunHistory const& history, Situation const& cluster, Findings& notices)
 {
     add_rejection_notices(history.limits, cluster, notices);
     auto const has_step = [&](auto const& matches) {

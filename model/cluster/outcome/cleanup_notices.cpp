@@ -107,7 +107,7 @@ public:
     {
     }
 
-    void add_notices(std::vector<Notice>& notices)
+    void add_notices(Findings& notices)
     {
         for (TopicView const& topic : cluster_.image().topics())
             if (!is_internal_topic_name(topic.name()))
@@ -125,14 +125,14 @@ public:
 
 private:
     struct Kind {
-        Notice first;
+        Finding first;
         std::int64_t topics{0};
     };
 
     void add(char const* name, std::string const& topic, std::string const& text)
     {
         if (Kind& kind = kinds_[name]; kind.topics++ == 0)
-            kind.first = {name, topic, "topic " + topic + " " + text};
+            kind.first = Finding::note(name, topic, "topic " + topic + " " + text);
     }
 
     std::optional<LeaderLog> leader_log(TopicView const& topic, std::int32_t partition) const
@@ -294,8 +294,7 @@ private:
 
 }  // namespace
 
-void add_cleanup_notices(RunHistory const& history, Situation const& cluster,
-                         std::vector<Notice>& notices)
+void add_cleanup_notices(RunHistory const& history, Situation const& cluster, Findings& notices)
 {
     CleanupReview(history, cluster).add_notices(notices);
 }

@@ -3,7 +3,9 @@
 
 #include "model/cluster/outcome/consumer_status.h"
 #include "model/cluster/outcome/pending_work.h"
+#include "model/cluster/outcome/traffic.h"
 #include "model/cluster/process.h"
+#include "model/scenario/named_subject.h"
 
 namespace odradek::kafka {
 
@@ -15,6 +17,29 @@ static Producer const* open_producer(Roster::Client const& client, Situation con
                : nullptr;
 }
 
+static bool is_active_producer(Roster::Client const& client, Situation const& cluster)
+{
+    return sends_after(cluster.workload(client), cluster.now()) &&
+           open_producer(client, cluster) != nullptr;
+}
+
+// A client cannot finish its work while records keep reaching it.
+static bool is_fed(Workload const& workload, Situation const& cluster)
+{
+    return std::ranges::any_of(cluster.roster.plans(), [&](Roster::Client const& client) {
+        return is_active_producer(client, cluster) &&
+               feeds(cluster.workload(client), workload, cluster.scenario);
+    });
+}
+
+static bool is_consumer_fed(std::string const& name, Situation const& cluster)
+{
+    NamedSubject const subject = subject_of_owner(name, cluster.scenario);
+    return std::ranges::any_of(cluster.scenario.workloads, [&](Workload const& workload) {
+        return belongs_to_subject(workload, subject) && is_fed(workload, cluster);
+    });
+}
+
 static void add_producer_work(Situation const& cluster, std::vector<PendingWork>& work)
 {
     for (Roster::Client const& client : cluster.roster.plans()) {
@@ -24,6 +49,8 @@ static void add_producer_work(Situation const& cluster, std::vector<PendingWork>
         ProducerStatistics const& counts = producer->statistics();
         if (counts.records_without_callback() == counts.records_abandoned &&
             !producer->in_transaction() && !producer->busy())
+            continue;
+        if (is_fed(cluster.workload(client), cluster))
             continue;
         ProducerConfig const& config = producer->config();
         std::string const text = producer->name() + " has unfinished sends";
@@ -37,18 +64,16 @@ static void add_producer_work(Situation const& cluster, std::vector<PendingWork>
 bool has_active_producer(Situation const& cluster)
 {
     return std::ranges::any_of(cluster.roster.plans(), [&](Roster::Client const& client) {
-        Workload const& workload = cluster.workload(client);
-        return std::holds_alternative<ProducerWorkload>(workload.is) && workload.stop &&
-               sim::Instant{} + *workload.stop > cluster.now() &&
-               open_producer(client, cluster) != nullptr;
+        return is_active_producer(client, cluster);
     });
 }
 
 void add_client_work(Situation const& cluster, std::vector<PendingWork>& work)
 {
     using Kind = PendingWork::Kind;
-    bool const can_drain = !has_active_producer(cluster);
+    bool const has_traffic = has_active_producer(cluster);
     for (auto const& [name, status] : consumer_statuses(cluster)) {
+        bool const can_drain = !has_traffic || !is_consumer_fed(name, cluster);
         PendingWork entry{Kind::outage,   "consumer " + name, {},
                           status.timeout, status.positions,   {{}, name}};
         if (status.is_running && status.instability) {
@@ -68,8 +93,7 @@ void add_client_work(Situation const& cluster, std::vector<PendingWork>& work)
         }
         work.push_back(std::move(entry));
     }
-    if (can_drain)
-        add_producer_work(cluster, work);
+    add_producer_work(cluster, work);
 }
 
 }  // namespace odradek::kafka

@@ -10,6 +10,7 @@
 #include "model/base/protocol/transaction_state.h"
 #include "model/cluster/outcome/control_run.h"
 #include "model/cluster/outcome/results.h"
+#include "model/scenario/conditions/needs.h"
 #include "model/scenario/named_subject.h"
 #include "model/scenario/verbs.h"
 
@@ -45,35 +46,16 @@ FaultEffect effect_behind(check::Attempt const& attempt)
 }
 
 // Empty if the workload has no transactions.
-std::string configured_transactional_id(Workload const& workload)
-{
-    ConfigMap const* config = nullptr;
-    if (auto const* const producer = std::get_if<ProducerWorkload>(&workload.is))
-        config = &producer->config;
-    else if (auto const* const transform = std::get_if<TransformWorkload>(&workload.is))
-        config = &transform->producer_config;
-    return config != nullptr && config->contains("transactional.id")
-               ? config->at("transactional.id")
-               : "";
-}
-
-std::string consumer_or_share_group(Workload const& workload)
-{
-    auto const* const reader = std::get_if<ReaderWorkload>(&workload.is);
-    return reader != nullptr && reader->share ? reader->share->group : group_of(workload);
-}
-
 // The workloads, topics and servers whose faults can make a workload fail.
 class WorkloadDependencies {
 public:
     WorkloadDependencies(Workload const& workload, ExcuseInputs const& run)
     {
-        std::string const group = consumer_or_share_group(workload);
-        std::string const id = configured_transactional_id(workload);
+        std::string const group = group_id_of(workload);
+        std::string const id = transactional_id_of(workload);
         for (Workload const& other : run.scenario.workloads)
-            if (&other == &workload ||
-                (!group.empty() && consumer_or_share_group(other) == group) ||
-                (!id.empty() && configured_transactional_id(other) == id))
+            if (&other == &workload || (!group.empty() && group_id_of(other) == group) ||
+                (!id.empty() && transactional_id_of(other) == id))
                 add(other);
         if (!group.empty())
             topics_.emplace(consumer_offsets_topic_name);
@@ -315,7 +297,7 @@ private:
             for (Workload const& workload : run_.scenario.workloads)
                 if (attempt.share_group.empty()
                         ? run_.names.client(attempt.client).starts_with(workload.name + "[")
-                        : consumer_or_share_group(workload) == attempt.share_group)
+                        : group_id_of(workload) == attempt.share_group)
                     known->second = &workload;
         return known->second;
     }

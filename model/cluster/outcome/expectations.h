@@ -17,14 +17,16 @@ namespace odradek::kafka {
 // `occurrences` counts the occurrences of each `sometimes` condition, and `metrics` has the result
 // of each bound. `result` must be otherwise complete, and receives the verdict.
 void check_run_expectations(Scenario const& scenario, Names const& names,
-                            std::vector<std::uint64_t> const& occurrences,
-                            std::vector<ExpectationResult> metrics, check::ClusterEnd const& end,
-                            FinalState const& cluster, check::Judges& checkers, RunResult& result);
+                            std::vector<std::uint64_t> const& occurrences, Findings metrics,
+                            check::ClusterEnd const& end, FinalState const& cluster,
+                            check::Judges& checkers, RunResult& result);
 
 // The overload for a simulated cluster. `watches` has the `sometimes` counts.
-void check_run_expectations(Watches const& watches, std::vector<ExpectationResult> metrics,
-                            check::ClusterEnd const& end, Situation const& cluster,
+void check_run_expectations(Watches const& watches, Findings metrics, check::ClusterEnd const& end,
+                            Situation const& cluster, GroupFigures const& groups,
                             check::Judges& checkers, RunResult& result);
+
+Finding sometimes_finding(Sometimes const& condition, bool is_reached, std::string detail);
 
 // Whether any workload uses a consumer group.
 bool has_group(Scenario const& scenario);

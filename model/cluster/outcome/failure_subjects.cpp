@@ -6,10 +6,9 @@
 
 namespace odradek::kafka {
 
-NamedSubject failure_subject(check::Violation const& violation, std::string const& topic,
+NamedSubject failure_subject(check::Subject const& parties, std::string const& topic,
                              RunResult const& result, Scenario const& scenario)
 {
-    check::Subject const& parties = violation.subject;
     NamedSubject subject;
     if (!parties.group.empty())
         subject = subject_of_group(parties.group, scenario);
@@ -22,20 +21,23 @@ NamedSubject failure_subject(check::Violation const& violation, std::string cons
     return subject;
 }
 
-NamedSubject failure_subject(Notice const& notice, Scenario const& scenario)
+NamedSubject failure_subject(Finding const& finding, RunResult const& result,
+                             Scenario const& scenario)
 {
-    if (notice.name == "topic-not-created")
-        return {notice.about};
-    if (notice.shortfalls.empty()) {
-        NamedSubject const owner = subject_of_owner(notice.about, scenario);
+    if (finding.is_violation())
+        return failure_subject(finding.subject, finding.topic(), result, scenario);
+    if (finding.name == "topic-not-created")
+        return {finding.about()};
+    if (finding.shortfalls.empty()) {
+        NamedSubject const owner = subject_of_owner(finding.about(), scenario);
         bool const is_client =
             std::ranges::any_of(scenario.workloads, [&](Workload const& workload) {
                 return belongs_to_subject(workload, owner);
             });
         return is_client ? owner : NamedSubject{};
     }
-    NamedSubject common = failure_subject(notice.shortfalls.front(), scenario);
-    for (ExpectationResult::Shortfall const& place : notice.shortfalls) {
+    NamedSubject common = failure_subject(finding.shortfalls.front(), scenario);
+    for (Shortfall const& place : finding.shortfalls) {
         NamedSubject const subject = failure_subject(place, scenario);
         for (auto const name :
              {&NamedSubject::topic, &NamedSubject::group, &NamedSubject::workload})
@@ -45,7 +47,7 @@ NamedSubject failure_subject(Notice const& notice, Scenario const& scenario)
     return common;
 }
 
-NamedSubject failure_subject(ExpectationResult::Shortfall const& place, Scenario const& scenario)
+NamedSubject failure_subject(Shortfall const& place, Scenario const& scenario)
 {
     NamedSubject subject = subject_of_owner(place.group, scenario);
     if (!place.partition.empty())

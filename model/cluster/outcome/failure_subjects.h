@@ -9,9 +9,11 @@
 namespace odradek::kafka {
 
 // `topic` is that of the violation's partition, or empty.
-NamedSubject failure_subject(check::Violation const& violation, std::string const& topic,
+NamedSubject failure_subject(check::Subject const& parties, std::string const& topic,
                              RunResult const& result, Scenario const& scenario);
-NamedSubject failure_subject(Notice const& notice, Scenario const& scenario);
-NamedSubject failure_subject(ExpectationResult::Shortfall const& place, Scenario const& scenario);
+// Of a violation or a notice.
+NamedSubject failure_subject(Finding const& finding, RunResult const& result,
+                             Scenario const& scenario);
+NamedSubject failure_subject(Shortfall const& place, Scenario const& scenario);
 
 }  // namespace odradek::kafka

@@ -103,9 +103,9 @@ std::optional<FinalState::UnmetState> remaining_lag(FinishedRun const& run)
     return std::nullopt;
 }
 
-std::vector<ExpectationResult::Shortfall> places_with_lag(FinishedRun const& run)
+std::vector<Shortfall> places_with_lag(FinishedRun const& run)
 {
-    std::vector<ExpectationResult::Shortfall> places;
+    std::vector<Shortfall> places;
     for (check::Account const& account : run.result.consumers()) {
         std::vector<TopicPartition> const partitions = run.cluster.lagging_partitions(account.name);
         for (TopicPartition const id : partitions)
@@ -118,8 +118,7 @@ std::vector<ExpectationResult::Shortfall> places_with_lag(FinishedRun const& run
 
 // Returns the first reason that the state is not reached, and lists all the places.
 std::optional<FinalState::UnmetState>
-find_shortfalls(std::string const& state, FinishedRun const& run,
-                std::vector<ExpectationResult::Shortfall>& places)
+find_shortfalls(std::string const& state, FinishedRun const& run, std::vector<Shortfall>& places)
 {
     for (Topic const& topic : run.scenario.topics)
         if (!run.cluster.has_topic(topic.name)) {
@@ -201,17 +200,19 @@ std::string missing_subject(std::string const& state, FinishedRun const& run)
 
 }  // namespace
 
-ExpectationResult check_final_state(std::string const& state, FinishedRun const& run)
+Finding check_final_state(std::string const& state, FinishedRun const& run)
 {
-    ExpectationResult result{ExpectationResult::Kind::final_state, state, true, "reached"};
-    if (auto const unmet = find_shortfalls(state, run, result.shortfalls)) {
-        result.held = false;
-        result.detail = unmet->what;
-        result.partition = unmet->partition;
-    } else if (std::string const reason = missing_subject(state, run); !reason.empty()) {
-        result.vacuous = true;
-        result.detail = reason;
+    constexpr auto source = Finding::Source::final_state;
+    std::vector<Shortfall> places;
+    if (auto const unmet = find_shortfalls(state, run, places)) {
+        Finding result = Finding::expectation(source, state, false, unmet->what);
+        result.shortfalls = std::move(places);
+        result.unreached_in = unmet->partition;
+        return result;
     }
+    std::string const reason = missing_subject(state, run);
+    Finding result = Finding::expectation(source, state, true, reason.empty() ? "reached" : reason);
+    result.is_vacuous = !reason.empty();
     return result;
 }
 

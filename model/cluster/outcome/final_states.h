@@ -14,6 +14,8 @@
 
 namespace odradek::kafka {
 
+class GroupFigures;
+
 // The state of a cluster that its logs do not show.
 class FinalState {
 public:
@@ -44,6 +46,7 @@ public:
 
 // Both arguments must outlive it. The result must have its receipts and client errors.
 std::unique_ptr<FinalState> simulated_final_state(Situation const& cluster,
+                                                  GroupFigures const& groups,
                                                   RunResult const& result);
 
 struct FinishedRun {
@@ -54,6 +57,6 @@ struct FinishedRun {
     check::Judges& checkers;
     RunResult const& result;
 };
-ExpectationResult check_final_state(std::string const& state, FinishedRun const& run);
+Finding check_final_state(std::string const& state, FinishedRun const& run);
 
 }  // namespace odradek::kafka

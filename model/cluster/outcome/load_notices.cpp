@@ -85,8 +85,7 @@ std::string partitioning_reason(std::string const& topic, Scenario const& scenar
                              config.batch_size);
 }
 
-void add_record_imbalance(RunResult const& result, Situation const& cluster,
-                          std::vector<Notice>& notices)
+void add_record_imbalance(RunResult const& result, Situation const& cluster, Findings& notices)
 {
     std::map<std::string, LoadShares> topics;
     for (PartitionResult const& partition : result.partitions)
@@ -101,28 +100,27 @@ void add_record_imbalance(RunResult const& result, Situation const& cluster,
         bool const leaves_half_empty =
             shares.idle * 2 >= shares.count && shares.total >= 10 * shares.count;
         if (leaves_half_empty || (shares.largest >= many_records && shares.exceeds_others(3)))
-            notices.push_back(
-                {"partitions-uneven", name,
-                 fmt::format(
-                     "{} got {} % of the records of its topic's {} partitions{}{}", shares.busiest,
-                     (shares.largest * 100 + shares.total / 2) / shares.total, shares.count,
-                     shares.idle == 0 ? "" : fmt::format(", and {} of them got none", shares.idle),
-                     partitioning_reason(name, cluster.scenario))});
+            notices.push_back(Finding::note(
+                "partitions-uneven", name,
+                fmt::format(
+                    "{} got {} % of the records of its topic's {} partitions{}{}", shares.busiest,
+                    (shares.largest * 100 + shares.total / 2) / shares.total, shares.count,
+                    shares.idle == 0 ? "" : fmt::format(", and {} of them got none", shares.idle),
+                    partitioning_reason(name, cluster.scenario))));
     }
     for (auto const& [name, shares] : topics)
         if (is_internal_topic_name(name) &&
             shares.total >= 5 * std::max(user_records, many_records))
-            notices.push_back(
-                {"internal-traffic", name,
-                 fmt::format("{} got {} records, against {} in your topics{}", name, shares.total,
-                             user_records,
-                             name == consumer_offsets_topic_name
-                                 ? ": each commit writes one record per partition of the member"
-                                 : "")});
+            notices.push_back(Finding::note(
+                "internal-traffic", name,
+                fmt::format("{} got {} records, against {} in your topics{}", name, shares.total,
+                            user_records,
+                            name == consumer_offsets_topic_name
+                                ? ": each commit writes one record per partition of the member"
+                                : "")));
 }
 
-void add_leader_imbalance(RunResult const& result, Situation const& cluster,
-                          std::vector<Notice>& notices)
+void add_leader_imbalance(RunResult const& result, Situation const& cluster, Findings& notices)
 {
     std::map<BrokerId, std::int64_t> led;
     std::int64_t displaced = 0;
@@ -141,18 +139,17 @@ void add_leader_imbalance(RunResult const& result, Situation const& cluster,
     ClusterSpec const& spec = cluster.scenario.cluster;
     ControllerConfig const config = resolve_controller_config(
         cluster.scenario.run.kafka, spec.zookeeper ? spec.config : spec.config_of_controller(0));
-    notices.push_back(
-        {"leaders-uneven", shares.busiest,
-         fmt::format(
-             "at the end, {} led {} of {} partitions{}: {}", shares.busiest, shares.largest,
-             shares.total,
-             shares.idle == 0 ? "" : " and " + count_text(shares.idle, "broker") + " none",
-             displaced == 0 ? "only a reassignment changes the preferred leaders"
-             : config.auto_leader_rebalance_enable
-                 ? fmt::format("preferred leaders return later "
-                               "(leader.imbalance.check.interval.seconds={})",
-                               config.leader_imbalance_check_interval.ms() / 1000)
-                 : "preferred leaders do not return (auto.leader.rebalance.enable=false)")});
+    notices.push_back(Finding::note(
+        "leaders-uneven", shares.busiest,
+        fmt::format("at the end, {} led {} of {} partitions{}: {}", shares.busiest, shares.largest,
+                    shares.total,
+                    shares.idle == 0 ? "" : " and " + count_text(shares.idle, "broker") + " none",
+                    displaced == 0 ? "only a reassignment changes the preferred leaders"
+                    : config.auto_leader_rebalance_enable
+                        ? fmt::format("preferred leaders return later "
+                                      "(leader.imbalance.check.interval.seconds={})",
+                                      config.leader_imbalance_check_interval.ms() / 1000)
+                        : "preferred leaders do not return (auto.leader.rebalance.enable=false)")));
 }
 
 std::map<TopicPartition, std::int64_t> records_by_partition(RunResult const& result)
@@ -175,8 +172,7 @@ std::string assignor_reason(ConsumerConfig const& config)
                                                 : "partition.assignment.strategy");
 }
 
-void add_member_imbalance(RunResult const& result, Situation const& cluster,
-                          std::vector<Notice>& notices)
+void add_member_imbalance(RunResult const& result, Situation const& cluster, Findings& notices)
 {
     std::map<TopicPartition, std::int64_t> records = records_by_partition(result);
     std::map<std::string, LoadShares> groups;
@@ -202,30 +198,28 @@ void add_member_imbalance(RunResult const& result, Situation const& cluster,
     }
     for (auto const& [name, shares] : groups)
         if (!unassigned[name].empty() && shares.total != 0)
-            notices.push_back(
-                {"members-uneven", name,
-                 fmt::format(
-                     "{} of the {} members of group {} had no partition: {}",
-                     unassigned[name].size(), shares.count, name,
-                     std::cmp_less(
-                         std::ranges::find(result.groups, name, &GroupResult::name)->partitions,
-                         shares.count)
-                         ? "it has more members than partitions"
-                         : assignor_reason(unassigned[name].front()->config()))});
+            notices.push_back(Finding::note(
+                "members-uneven", name,
+                fmt::format(
+                    "{} of the {} members of group {} had no partition: {}",
+                    unassigned[name].size(), shares.count, name,
+                    std::cmp_less(
+                        std::ranges::find(result.groups, name, &GroupResult::name)->partitions,
+                        shares.count)
+                        ? "it has more members than partitions"
+                        : assignor_reason(unassigned[name].front()->config()))));
         else if (shares.largest >= many_records && shares.exceeds_others(3) &&
                  (!assignments.contains(name) || assignments[name].exceeds_others(3)))
-            notices.push_back(
-                {"members-uneven", name,
-                 fmt::format("{} received {} % of the records of the {} members of group {}",
-                             shares.busiest,
-                             (shares.largest * 100 + shares.total / 2) / shares.total, shares.count,
-                             name)});
+            notices.push_back(Finding::note(
+                "members-uneven", name,
+                fmt::format(
+                    "{} received {} % of the records of the {} members of group {}", shares.busiest,
+                    (shares.largest * 100 + shares.total / 2) / shares.total, shares.count, name)));
 }
 
 }  // namespace
 
-void add_imbalance_notices(RunResult const& result, Situation const& cluster,
-                           std::vector<Notice>& notices)
+void add_imbalance_notices(RunResult const& result, Situation const& cluster, Findings& notices)
 {
     add_record_imbalance(result, cluster, notices);
     add_member_imbalance(result, cluster, notices);

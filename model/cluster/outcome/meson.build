@@ -28,5 +28,6 @@ sources += files(
   'settle_extension.cpp',
   'simulated_state.cpp',
   'step_results.cpp',
+  'traffic.cpp',
   'workload_notices.cpp',
 )

@@ -31,7 +31,7 @@ std::int64_t& traffic_purpose(NodeId from, NodeId to, Situation const& cluster,
     return produces ? traffic.producing : traffic.consuming;
 }
 
-void add_load_balancer_notices(Situation const& cluster, std::vector<Notice>& notices)
+void add_load_balancer_notices(Situation const& cluster, Findings& notices)
 {
     LoadBalancerSpec const& balancer = *cluster.scenario.network.load_balancer;
     for (std::uint32_t i = 0; i < cluster.scenario.workloads.size(); ++i) {
@@ -44,18 +44,18 @@ void add_load_balancer_notices(Situation const& cluster, std::vector<Notice>& no
         });
         std::string const& name = cluster.scenario.workloads[i].name;
         if (all.count != 0)
-            notices.push_back(
-                {"idle-connection-dropped", name,
-                 fmt::format("{} used {} that the load balancer had dropped as idle, first at {}, "
-                             "and {}; set its connections.max.idle.ms below {}",
-                             name, count_text(all.count, "connection"),
-                             words::brief(all.first - sim::Instant{}),
-                             balancer.reset ? "was reset" : "had to wait for request.timeout.ms",
-                             balancer.idle_timeout.ms())});
+            notices.push_back(Finding::note(
+                "idle-connection-dropped", name,
+                fmt::format("{} used {} that the load balancer had dropped as idle, first at {}, "
+                            "and {}; set its connections.max.idle.ms below {}",
+                            name, count_text(all.count, "connection"),
+                            words::brief(all.first - sim::Instant{}),
+                            balancer.reset ? "was reset" : "had to wait for request.timeout.ms",
+                            balancer.idle_timeout.ms())));
     }
 }
 
-void add_address_notice(Situation const& cluster, std::vector<Notice>& notices)
+void add_address_notice(Situation const& cluster, Findings& notices)
 {
     std::vector<std::string> servers;
     sim::FailedConnections all{0, sim::Instant::never()};
@@ -64,13 +64,13 @@ void add_address_notice(Situation const& cluster, std::vector<Notice>& notices)
             servers.push_back(cluster.name(node));
             all = {all.count + own.count, std::min(all.first, own.first)};
         }
-    notices.push_back(
-        {"address-unreachable", "",
-         servers.empty()
-             ? "no new connection needed the unreachable address; open connections kept working"
-             : fmt::format("{} to the address of {} (advertised.listeners) failed, first at {}",
-                           count_text(all.count, "connection attempt"), words::listed(servers),
-                           words::brief(all.first - sim::Instant{}))});
+    notices.push_back(Finding::note(
+        "address-unreachable", "",
+        servers.empty()
+            ? "no new connection needed the unreachable address; open connections kept working"
+            : fmt::format("{} to the address of {} (advertised.listeners) failed, first at {}",
+                          count_text(all.count, "connection attempt"), words::listed(servers),
+                          words::brief(all.first - sim::Instant{}))));
 }
 
 }  // namespace
@@ -113,7 +113,7 @@ void add_cross_rack_traffic(Situation const& cluster, RunResult& result)
 }
 
 void add_connection_notices(std::vector<Deed> const& applied, Situation const& cluster,
-                            std::vector<Notice>& notices)
+                            Findings& notices)
 {
     if (cluster.scenario.network.load_balancer)
         add_load_balancer_notices(cluster, notices);

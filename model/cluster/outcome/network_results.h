@@ -13,6 +13,6 @@ bool has_several_racks(ClusterSpec const& cluster);
 void add_cross_rack_traffic(Situation const& cluster, RunResult& result);
 
 void add_connection_notices(std::vector<Deed> const& applied, Situation const& cluster,
-                            std::vector<Notice>& notices);
+                            Findings& notices);
 
 }  // namespace odradek::kafka

@@ -25,6 +25,15 @@ namespace odradek::kafka {
 
 namespace {
 
+bool is_optional_step(Script const& script, std::uint32_t wanted)
+{
+    bool is_optional = false;
+    script.for_each_step([&](std::uint32_t number, Step const& step) {
+        is_optional = is_optional || (number == wanted && step.optional);
+    });
+    return is_optional;
+}
+
 std::string refusal_text(Error error, std::string const& message)
 {
     return message.empty() ? to_string(error) : fmt::format("{} ({})", to_string(error), message);
@@ -59,12 +68,13 @@ public:
     {
     }
 
-    std::vector<Notice> all();
+    Findings all();
 
 private:
     void notice(std::string name, std::string about, std::string message, bool inconclusive)
     {
-        notices_.push_back({std::move(name), std::move(about), std::move(message), inconclusive});
+        notices_.push_back(
+            Finding::notice(std::move(name), std::move(about), std::move(message), inconclusive));
     }
     void notice_topics();
     void notice_refusals();
@@ -75,7 +85,7 @@ private:
     RunHistory const& history_;
     RunResult const& result_;
     Situation const& cluster_;
-    std::vector<Notice> notices_;
+    Findings notices_;
 };
 
 // The admin client's first requests create the topics, in scenario order.
@@ -124,7 +134,8 @@ bool was_recreated_as_requested(Action const& action, Situation const& cluster)
 void Notices::notice_refusals()
 {
     auto const add = [&](Asked const& origin, std::string const& message) {
-        notice("step-refused", "", step_label(history_.steps.script, origin) + " " + message, true);
+        notice("step-refused", "", step_label(history_.steps.script, origin) + " " + message,
+               !is_optional_step(history_.steps.script, origin.step));
         notices_.back().step = origin.step;
     };
     std::vector<AdminResult> const& results =
@@ -152,8 +163,8 @@ void Notices::notice_unfinished_steps()
 {
     // A restart waits for full ISRs. List the under-replicated partitions, so that their cause is
     // also attributed to the unfinished restart.
-    for (Notice& restart : notices_)
-        if (restart.name == "step-unfinished" && restart.untried && !cluster_.scenario.external)
+    for (Finding& restart : notices_)
+        if (restart.name == "step-unfinished" && restart.is_doubt() && !cluster_.scenario.external)
             for (PartitionResult const& partition : result_.partitions)
                 if (partition.controller.isr.size() < partition.controller.replicas.size())
                     restart.shortfalls.push_back({partition.name, {}});
@@ -180,7 +191,7 @@ void Notices::notice_unfinished_steps()
     notice("step-unfinished", "",
            fmt::format("the reassignment of {}{} was not complete when the run ended", moving[0],
                        moving.size() == 1 ? "" : fmt::format(" and {} more", moving.size() - 1)),
-           requested.has_value());
+           requested && !is_optional_step(history_.steps.script, *requested));
     notices_.back().step = requested;
 }
 
@@ -215,7 +226,7 @@ void Notices::notice_protocol()
                false);
 }
 
-std::vector<Notice> Notices::all()
+Findings Notices::all()
 {
     notice_topics();
     notice_refusals();
@@ -229,7 +240,7 @@ std::vector<Notice> Notices::all()
     for (auto const& more : {history_.incidents.notices(), history_.saturation.notices(cluster_),
                              difference_notices(history_, cluster_)})
         notices_.insert(notices_.end(), more.begin(), more.end());
-    for (Notice& notice : notices_of_records(
+    for (Finding& notice : notices_of_records(
              {cluster_.scenario, cluster_.names, cluster_.image(), history_.judges}, result_))
         notices_.push_back(std::move(notice));
     add_capacity_notices(history_, cluster_, notices_);
@@ -245,30 +256,53 @@ std::string step_label(Script const& script, Asked const& step)
                        words::brief(step.at - sim::Instant{}));
 }
 
-void add_unfired_fault_notices(Script const& script, RequestFaults const& faults,
-                               std::vector<Notice>& notices)
+// A step that did not take effect. That decides nothing if it is optional, or only prints a text.
+static Finding step_notice(char const* name, std::uint32_t number, Step const& step,
+                           std::string text, FindingKind kind)
+{
+    Finding notice = Finding::note(name, step.id, std::move(text));
+    notice.step = number;
+    notice.place = place_text(step.source);
+    if (!step.optional && verb_row(step.action.verb).mechanism != Mechanism::annotation)
+        notice.kind = kind;
+    if (notice.is_doubt())
+        notice.what = fmt::format(R"({}{}; correct it, or add "optional": true)",
+                                  notice.place.empty() ? "" : notice.place + ": ", notice.what);
+    return notice;
+}
+
+static char const* reason_for_no_effect(Verb verb)
+{
+    switch (verb) {
+    case Verb::heal:
+        return "no matching fault was active";
+    case Verb::resume:
+        return "its target was not paused";
+    case Verb::bounce:
+        return "a fault kept its target down";
+    default:
+        return "its target was not running";
+    }
+}
+
+void add_unfired_fault_notices(Script const& script, RequestFaults const& faults, Findings& notices)
 {
     auto const& fired = faults.fired();
     script.for_each_step([&](std::uint32_t number, Step const& step) {
         if (fired.contains(number) && fired.at(number) == 0)
-            notices.push_back({"step-met-nobody",
-                               step.id,
-                               fmt::format("the {} step never fired, because no {} request "
-                                           "matched it",
-                                           to_string(step.action.verb),
-                                           std::get<DropDetails>(step.action.with).request_name()),
-                               true,
-                               false,
-                               {},
-                               {},
-                               number});
+            notices.push_back(
+                step_notice("step-met-nobody", number, step,
+                            fmt::format("the {} step never fired, because no {} request matched it",
+                                        to_string(step.action.verb),
+                                        std::get<DropDetails>(step.action.with).request_name()),
+                            FindingKind::inconclusive));
     });
 }
 
 // The budget skips some faults in every run. This reports those that it can never admit, and a run
 // in which it let no fault take a process down.
 static void add_skipped_fault_notice(TimelineState const& steps, Chaos const& chaos,
-                                     std::vector<Notice>& notices)
+                                     Findings& notices)
 {
     constexpr std::uint64_t many_attempts = 5;
     auto const disables = [&](std::uint32_t step) {
@@ -297,19 +331,31 @@ static void add_skipped_fault_notice(TimelineState const& steps, Chaos const& ch
     for (auto const& [target, names] : verbs)
         parts.push_back(fmt::format("{} of {}", fmt::join(names, ", "), target));
     if (!parts.empty())
-        notices.push_back({"fault-never-injected", "",
-                           fmt::format("chaos could not inject {}", fmt::join(parts, "; "))});
+        notices.push_back(
+            Finding::note("fault-never-injected", "",
+                          fmt::format("chaos could not inject {}", fmt::join(parts, "; "))));
 }
 
-void add_step_notices(TimelineState const& steps, Situation const& layout,
-                      std::vector<Notice>& notices)
+void add_step_notices(TimelineState const& steps, Situation const& layout, Findings& notices)
 {
-    if (layout.scenario.chaos)
-        add_skipped_fault_notice(steps, *layout.scenario.chaos, notices);
+    if (auto const& chaos = layout.scenario.chaos) {
+        add_skipped_fault_notice(steps, *chaos, notices);
+        if (!chaos->faults.empty() && std::ranges::none_of(steps.applied, [](Deed const& step) {
+                return step.chaos && step.had_effect;
+            })) {
+            Finding& idle =
+                notices.emplace_back(Finding::note("chaos-idle", "", "chaos injected no fault"));
+            idle.kind = FindingKind::unreached;
+            idle.place = place_text(chaos->source);
+        }
+    }
     std::map<std::uint32_t, Deed const*> first_runs;
     std::set<std::uint32_t> had_target;
+    std::set<std::uint32_t> had_effect;
     for (Deed const& applied : steps.applied) {
         first_runs.try_emplace(applied.step, &applied);
+        if (applied.had_effect)
+            had_effect.insert(applied.step);
         auto const& sides = applied.action.between;
         if (!applied.action.target.empty() ||
             (!sides.empty() &&
@@ -322,23 +368,27 @@ void add_step_notices(TimelineState const& steps, Situation const& layout,
                         step.id.empty() ? "" : fmt::format(" \"{}\"", step.id));
         bool const waits = std::holds_alternative<When>(step.trigger) ||
                            std::holds_alternative<After>(step.trigger);
-        auto const add = [&](char const* notice, std::string const& text, bool is_untried) {
-            notices.push_back({.name = notice,
-                               .about = step.id,
-                               .what = name + text,
-                               .untried = is_untried,
-                               .step = number});
+        // A test of a served cluster answers for the steps that it adds. A property test draws its
+        // steps at random, so some have no effect.
+        bool const is_added = number >= steps.script.first_fault();
+        FindingKind const missed =
+            layout.scenario.external && is_added ? FindingKind::note : FindingKind::unreached;
+        auto const add = [&](char const* notice, std::string const& text, FindingKind kind) {
+            notices.push_back(step_notice(notice, number, step, name + text, kind));
         };
         auto const first = first_runs.find(number);
         if (first == first_runs.end()) {
             if (waits)
-                add("step-never-came", " never ran because its trigger did not fire", false);
+                add("step-never-came", " never ran because its trigger did not fire", missed);
             else if (layout.scenario.external)
                 add("step-unfinished",
                     layout.scenario.has_program_workload()
                         ? " never ran because the programs ended before its time"
                         : " never ran because the server stopped before its time",
-                    true);
+                    FindingKind::inconclusive);
+            else
+                add("step-never-came", " never ran because run.duration ended before its time",
+                    missed);
         } else if ((!step.action.target.empty() || !step.action.between.empty()) &&
                    !had_target.contains(number)) {
             add("step-met-nobody",
@@ -346,15 +396,19 @@ void add_step_notices(TimelineState const& steps, Situation const& layout,
                             to_string(first->second->at),
                             step.action.target.empty() ? "one side of \"between\""
                                                        : to_string(step.action.target)),
-                true);
+                FindingKind::inconclusive);
+        } else if (!had_effect.contains(number)) {
+            add("step-without-effect",
+                fmt::format(" at {} had no effect, because {}", to_string(first->second->at),
+                            reason_for_no_effect(step.action.verb)),
+                is_added ? FindingKind::note : missed);
         }
     });
     auto const add_unfinished = [&](Asked const& step, std::string const& text, bool is_untried) {
-        notices.push_back({.name = "step-unfinished",
-                           .about = "",
-                           .what = step_label(steps.script, step) + text,
-                           .untried = is_untried,
-                           .step = step.step});
+        notices.push_back(
+            Finding::notice("step-unfinished", "", step_label(steps.script, step) + text,
+                            is_untried && !is_optional_step(steps.script, step.step)));
+        notices.back().step = step.step;
     };
     for (Restarts::Unfinished const& restart : steps.restarts.unfinished())
         add_unfinished(restart.by, restart.text(layout.name(restart.node)), restart.skips_work);
@@ -370,22 +424,23 @@ void add_step_notices(TimelineState const& steps, Situation const& layout,
                            " was still " + progress_text(scaling) + " when the run ended", true);
     for (Restarts::Round const& round : steps.restarts.rounds())
         if (!round.reconciliation.first_failure.empty())
-            notices.push_back({"reconciliation-failed", "",
-                               "a reconciliation of " + step_label(steps.script, round.by) +
-                                   " failed: " + round.reconciliation.first_failure,
-                               false});
+            notices.push_back(Finding::note("reconciliation-failed", "",
+                                            "a reconciliation of " +
+                                                step_label(steps.script, round.by) +
+                                                " failed: " + round.reconciliation.first_failure));
 }
 
-std::vector<Notice> notices_of(RunHistory const& history, RunResult const& result,
-                               Situation const& cluster)
+Findings notices_of(RunHistory const& history, RunResult const& result, Situation const& cluster)
 {
-    std::vector<Notice> notices = Notices(history, result, cluster).all();
+    Findings notices = Notices(history, result, cluster).all();
     // These two are not among known_notices(), so no scenario can allow them.
     if (auto const& setup = cluster.scenario.external; setup && !setup->recording_gap.empty())
-        notices.insert(notices.begin(), {"recording-incomplete", "", setup->recording_gap, true});
+        notices.insert(notices.begin(),
+                       Finding::doubt("recording-incomplete", "", setup->recording_gap));
     if (!cluster.scenario.external && cluster.scenario.has_program_workload())
-        notices.insert(notices.begin(), {"programs-not-tested", "",
-                                         "no program was started; use `odradek test`", true});
+        notices.insert(notices.begin(),
+                       Finding::doubt("programs-not-tested", "",
+                                      "no program was started; use `odradek test`"));
     return notices;
 }
 

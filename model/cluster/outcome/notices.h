@@ -27,20 +27,17 @@ struct RunHistory {
     check::Judges const& judges;
     TopicLimitFigures const& limits;
 };
-// Notices that affect the verdict come first. `result` must have its clients, groups and receipts.
-std::vector<Notice> notices_of(RunHistory const& history, RunResult const& result,
-                               Situation const& cluster);
+// `result` must have its clients, groups and receipts.
+Findings notices_of(RunHistory const& history, RunResult const& result, Situation const& cluster);
 
 // "the reassign step at 20 s"
 std::string step_label(Script const& script, Asked const& step);
 // Reports the steps that were never triggered, never matched a process, or did not finish.
-void add_step_notices(TimelineState const& steps, Situation const& layout,
-                      std::vector<Notice>& notices);
+void add_step_notices(TimelineState const& steps, Situation const& layout, Findings& notices);
 void add_unfired_fault_notices(Script const& script, RequestFaults const& faults,
-                               std::vector<Notice>& notices);
+                               Findings& notices);
 
-void add_workload_notices(RunResult const& result, Situation const& cluster,
-                          std::vector<Notice>& notices);
+void add_workload_notices(RunResult const& result, Situation const& cluster, Findings& notices);
 
 // Whether each topic exists, or is deleted by a step.
 bool has_topics(std::vector<std::string> const& topics, Situation const& cluster);
@@ -54,8 +51,8 @@ struct RecordNoticeInputs {
     MetadataImage const& image;
     check::Judges const& judges;
 };
-std::vector<Notice> notices_of_records(RecordNoticeInputs const& inputs, RunResult const& result);
-// Moves the notices that affect the verdict to the front, and marks the expected ones.
-void weigh(std::vector<Notice>& notices, Expect const& expect);
+Findings notices_of_records(RecordNoticeInputs const& inputs, RunResult const& result);
+// Allows the notices that the scenario names.
+void weigh(Findings& notices, Expect const& expect);
 
 }  // namespace odradek::kafka

@@ -88,7 +88,7 @@ public:
     {
     }
 
-    std::vector<Notice> all()
+    Findings all()
     {
         notice_producers();
         notice_errors();
@@ -100,9 +100,10 @@ public:
 private:
     void notice(std::string name, std::string about, std::string message, bool inconclusive)
     {
-        notices_.push_back({std::move(name), std::move(about), std::move(message), inconclusive});
+        notices_.push_back(
+            Finding::notice(std::move(name), std::move(about), std::move(message), inconclusive));
         if (inconclusive)
-            notices_.back().shortfalls.push_back({{}, notices_.back().about});
+            notices_.back().shortfalls.push_back({{}, notices_.back().about()});
     }
     void notice_producers();
     void notice_errors();
@@ -112,7 +113,7 @@ private:
 
     RecordNoticeInputs const& inputs_;
     RunResult const& result_;
-    std::vector<Notice> notices_;
+    Findings notices_;
 };
 
 void RecordNotices::notice_producers()
@@ -254,22 +255,21 @@ bool has_topics(std::vector<std::string> const& topics, Scenario const& scenario
     });
 }
 
-std::vector<Notice> notices_of_records(RecordNoticeInputs const& inputs, RunResult const& result)
+Findings notices_of_records(RecordNoticeInputs const& inputs, RunResult const& result)
 {
     return RecordNotices(inputs, result).all();
 }
 
-void weigh(std::vector<Notice>& notices, Expect const& expect)
+void weigh(Findings& notices, Expect const& expect)
 {
-    std::stable_sort(notices.begin(), notices.end(),
-                     [](Notice const& a, Notice const& b) { return a.untried && !b.untried; });
-    for (Notice& notice : notices) {
+    for (Finding& notice : from_source(notices, Finding::Source::notice)) {
         auto const matches = [&](auto const& rule) {
-            return rule.violation == notice.name && covers_subject(rule, {notice.about});
+            return rule.violation == notice.name && covers_subject(rule, {notice.about()});
         };
-        notice.expected = std::any_of(expect.allow.begin(), expect.allow.end(), matches) ||
-                          std::any_of(expect.require.begin(), expect.require.end(), matches) ||
-                          std::count(expect.skip.begin(), expect.skip.end(), notice.name) != 0;
+        if (std::ranges::any_of(expect.allow, matches) ||
+            std::ranges::any_of(expect.require, matches) ||
+            std::ranges::contains(expect.skip, notice.name))
+            notice.allow();
     }
 }
 

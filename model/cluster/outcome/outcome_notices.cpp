@@ -28,16 +28,14 @@ void add_arrival_notices(RunResult& result)
     for (check::Account const& account : result.accounts)
         if (std::uint64_t const count = unacknowledged_in_log(account, result);
             account.kind == check::Account::Kind::producer && count != 0)
-            result.notices.push_back(
-                {"failed-send-arrived", account.name,
-                 fmt::format("the log has {} that {} sent without success; sending them again "
-                             "would duplicate them",
-                             count_text(static_cast<std::int64_t>(count), "record"),
-                             account.name)});
+            result.findings.push_back(Finding::note(
+                "failed-send-arrived", account.name,
+                fmt::format("the log has {} that {} sent without success; sending them again "
+                            "would duplicate them",
+                            count_text(static_cast<std::int64_t>(count), "record"), account.name)));
 }
 
-void add_marker_notices(check::ClusterEnd const& end, Situation const& cluster,
-                        std::vector<Notice>& notices)
+void add_marker_notices(check::ClusterEnd const& end, Situation const& cluster, Findings& notices)
 {
     if (!cluster.image().topic(transaction_state_topic_name))
         return;
@@ -58,12 +56,12 @@ void add_marker_notices(check::ClusterEnd const& end, Situation const& cluster,
     }
     for (auto const& [topic, offsets] : topics)
         if (offsets.markers != 0)
-            notices.push_back(
-                {"transaction-markers", topic,
-                 fmt::format("{} of the {} offsets of {} are transaction markers, which consumers "
-                             "never receive: each commit or abort takes one offset in each of its "
-                             "partitions",
-                             offsets.markers, offsets.all, topic)});
+            notices.push_back(Finding::note(
+                "transaction-markers", topic,
+                fmt::format("{} of the {} offsets of {} are transaction markers, which consumers "
+                            "never receive: each commit or abort takes one offset in each of its "
+                            "partitions",
+                            offsets.markers, offsets.all, topic)));
 }
 
 }  // namespace odradek::kafka

@@ -11,7 +11,6 @@ namespace odradek::kafka {
 // Sends that did not succeed, but reached the log. `result` must have its accounts.
 void add_arrival_notices(RunResult& result);
 // Explains gaps between offsets. It reads every log.
-void add_marker_notices(check::ClusterEnd const& end, Situation const& cluster,
-                        std::vector<Notice>& notices);
+void add_marker_notices(check::ClusterEnd const& end, Situation const& cluster, Findings& notices);
 
 }  // namespace odradek::kafka

@@ -21,9 +21,9 @@ struct PendingWork {
     Kind kind{};
     std::string subject;  // Identifies the work from one inspection to the next.
     std::string description;
-    sim::Duration timeout;                 // The longest time that Kafka may need to make progress.
-    std::int64_t progress{0};              // A new maximum restarts the timeout.
-    ExpectationResult::Shortfall place{};  // The affected partition or group, if any.
+    sim::Duration timeout;     // The longest time that Kafka may need to make progress.
+    std::int64_t progress{0};  // A new maximum restarts the timeout.
+    Shortfall place{};         // The affected partition or group, if any.
 };
 
 // Controllers, brokers, replicas, coordinators and transactions.

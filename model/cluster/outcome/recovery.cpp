@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "model/base/config/server_config.h"
+#include "model/cluster/findings/finding_list.h"
+#include "model/cluster/outcome/file_doubts.h"
 
 namespace odradek::kafka {
 
@@ -42,16 +44,17 @@ bool RecoveryWatch::has_metadata_arrived(check::ClusterEnd const& state) const
 bool passes_final_checks(RunResult const& trial, std::vector<check::Violation> const& before)
 {
     // The metadata log never stops growing, so has_metadata_arrived() replaces its invariant.
-    auto const cases = [](std::vector<check::Violation> const& violations) {
+    auto const cases = [](auto&& violations) {
         std::uint64_t count = 0;
-        for (check::Violation const& violation : violations)
+        for (auto const& violation : violations)
             count += violation.name == "metadata-followed" ? 0 : 1 + violation.count;
         return count;
     };
-    return cases(trial.violations) == cases(before) &&
-           std::ranges::all_of(trial.expectations, &ExpectationResult::held) &&
-           std::ranges::none_of(trial.notices, [](Notice const& notice) {
-               return notice.untried && !notice.expected;
+    return cases(from_source(trial.findings, Finding::Source::violation)) == cases(before) &&
+           std::ranges::none_of(trial.findings, [](Finding const& finding) {
+               return finding.is_expect_entry()
+                          ? !finding.is_met()
+                          : is_inconclusive(finding) && !is_doubt_of_file(finding.name);
            });
 }
 

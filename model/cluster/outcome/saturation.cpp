@@ -61,14 +61,14 @@ auto Saturation::longest_first() const -> std::vector<Resource const*>
     return all;
 }
 
-std::vector<Notice> Saturation::notices(Situation const& cluster) const
+Findings Saturation::notices(Situation const& cluster) const
 {
-    std::vector<Notice> all;
+    Findings all;
     std::set<NodeId> reported;
     for (Resource const* const resource : longest_first())
         if (reported.insert(resource->broker).second)
-            all.push_back(
-                {"server-saturated", cluster.name(resource->broker), resource->text(cluster)});
+            all.push_back(Finding::note("server-saturated", cluster.name(resource->broker),
+                                        resource->text(cluster)));
     return all;
 }
 

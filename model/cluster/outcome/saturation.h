@@ -15,7 +15,7 @@ namespace odradek::kafka {
 class Saturation {
 public:
     void sample(sim::Instant now, Situation const& cluster);
-    std::vector<Notice> notices(Situation const& cluster) const;
+    Findings notices(Situation const& cluster) const;
     void add_exhausted(Situation const& cluster, std::map<Hardware, std::string>& exhausted) const;
 
 private:

@@ -68,10 +68,10 @@ void ServerIncidents::add(char const* name, NodeId node, std::string const& even
         static_cast<sim::DiskError>(current.aux) == sim::DiskError::no_space)
         full_disks_.insert(node);
     if (reported_.emplace(node, event + reason).second)
-        notices_.push_back(
-            {name, cluster.name(node),
-             fmt::format("{} {} at {}{}{}{}", cluster.name(node), event, to_string(cluster.now()),
-                         reason.empty() ? "" : ": ", reason, current_disk_error(cluster.engine))});
+        notices_.push_back(Finding::note(
+            name, cluster.name(node),
+            fmt::format("{} {} at {}{}{}{}", cluster.name(node), event, to_string(cluster.now()),
+                        reason.empty() ? "" : ": ", reason, current_disk_error(cluster.engine))));
 }
 
 }  // namespace odradek::kafka

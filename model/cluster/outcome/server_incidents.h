@@ -39,7 +39,7 @@ public:
     std::set<NodeId> const& full_disks() const { return full_disks_; }
     std::optional<NodeId> first_out_of_memory() const { return out_of_memory_; }
     // The first incident of each server and reason, in order.
-    std::vector<Notice> const& notices() const { return notices_; }
+    Findings const& notices() const { return notices_; }
 
 private:
     void add(char const* name, NodeId node, std::string const& event, std::string const& reason,
@@ -49,7 +49,7 @@ private:
     std::set<std::pair<NodeId, std::string>> reported_;
     std::set<NodeId> full_disks_;
     std::optional<NodeId> out_of_memory_;
-    std::vector<Notice> notices_;
+    Findings notices_;
 };
 
 }  // namespace odradek::kafka

@@ -12,20 +12,18 @@ namespace odradek::kafka {
 using namespace sim::literals;
 
 // Whether a liveness invariant has already reported this place, and so decides the verdict.
-static bool is_reported_as_stuck(ExpectationResult::Shortfall const& place, RunResult const& result,
-                                 Names const& names)
+static bool is_reported_as_stuck(Shortfall const& place, RunResult const& result)
 {
-    return std::ranges::any_of(result.violations, [&](check::Violation const& violation) {
+    return std::ranges::any_of(result.findings, [&](Finding const& violation) {
         auto const invariant =
             std::ranges::find(result.properties, violation.name, &sim::Property::name);
-        if (invariant == result.properties.end() ||
+        if (!violation.is_violation() || invariant == result.properties.end() ||
             invariant->kind != sim::PropertyKind::eventually)
             return false;
         if (!violation.subject.group.empty())
             return violation.subject.group == place.group;
-        return violation.partition.topic == metadata_topic
-                   ? place.partition.empty() && place.group.empty()
-                   : place.partition == names.partition(violation.partition);
+        return violation.partition.empty() ? place.partition.empty() && place.group.empty()
+                                           : place.partition == violation.partition;
     });
 }
 
@@ -94,9 +92,9 @@ void SettleExtension::report(Situation const& cluster, RunResult& result) const
              (left <= 0_s || entry.timeout - left >= longest_stall)))
             problems.push_back(entry);
     }
-    Notice failure{"not-recovered", "", "", true};
+    Finding failure = Finding::doubt("not-recovered", "", "");
     for (PendingWork const& entry : problems) {
-        if (is_reported_as_stuck(entry.place, result, cluster.names))
+        if (is_reported_as_stuck(entry.place, result))
             continue;
         if (failure.shortfalls.empty())
             failure.what = (result.faults == 0
@@ -110,13 +108,13 @@ void SettleExtension::report(Situation const& cluster, RunResult& result) const
     if (reached_limit && length_ < longest_stall)
         failure.what += "; a longer run.settle may let it recover";
     if (!failure.shortfalls.empty())
-        result.notices.push_back(std::move(failure));
+        result.findings.push_back(std::move(failure));
     if (length_ != 0_s)
-        result.notices.push_back(
-            {"settle-extended", "",
-             fmt::format(
-                 "the settle phase was extended by {}{}; last reason: {}", to_string(length_),
-                 reached_limit ? ", the limit in run.maxSettleExtension" : "", last_reason_)});
+        result.findings.push_back(Finding::note(
+            "settle-extended", "",
+            fmt::format(
+                "the settle phase was extended by {}{}; last reason: {}", to_string(length_),
+                reached_limit ? ", the limit in run.maxSettleExtension" : "", last_reason_)));
 }
 
 }  // namespace odradek::kafka

@@ -12,43 +12,6 @@ namespace odradek::kafka {
 
 namespace {
 
-FinalState::UnmetState largest_lag(Situation const& cluster)
-{
-    auto const lag_of = [&](Labels const& labels) {
-        return consumer_lag(labels, cluster).value_or(0);
-    };
-    Labels where;
-    auto const narrow = [&](char const* label, std::vector<std::string> const& candidates) {
-        std::int64_t most = 0;
-        std::string furthest;
-        for (std::string const& candidate : candidates) {
-            where[label] = candidate;
-            if (std::int64_t const lag = lag_of(where); lag > most) {
-                most = lag;
-                furthest = candidate;
-            }
-        }
-        where[label] = furthest;
-    };
-    std::vector<std::string> clients;
-    for (NodeId const client : cluster.roster.clients())
-        clients.push_back(cluster.name(client));
-    narrow("client", clients);
-    std::vector<std::string> topics;
-    for (TopicView const& topic : cluster.image().topics())
-        topics.push_back(topic.name());
-    narrow("topic", topics);
-    std::vector<std::string> partitions;
-    if (auto const topic = cluster.image().topic(std::string_view{where.at("topic")}))
-        for (std::int32_t i = 0; i < topic->partition_count(); ++i)
-            partitions.push_back(std::to_string(i));
-    narrow("partition", partitions);
-    std::string const partition = where.at("topic") + "-" + where.at("partition");
-    return {fmt::format("the total consumer lag is {} records, including {} for {} on {}",
-                        lag_of({}), lag_of(where), where.at("client"), partition),
-            partition};
-}
-
 bool had_fatal_error(std::string const& group, Scenario const& scenario, RunResult const& result)
 {
     return std::ranges::any_of(result.client_errors, [&](ClientErrorResult const& error) {
@@ -60,7 +23,8 @@ bool had_fatal_error(std::string const& group, Scenario const& scenario, RunResu
 
 class SimulatedState final : public FinalState {
 public:
-    SimulatedState(Situation const& cluster, RunResult const& result) : cluster_(cluster)
+    SimulatedState(Situation const& cluster, GroupFigures const& groups, RunResult const& result)
+        : cluster_(cluster), groups_(groups)
     {
         if (!cluster.scenario.expect.final_states.empty())
             consumers_ = consumer_statuses(cluster);
@@ -93,11 +57,17 @@ public:
     bool has_controller() const override { return cluster_.controllers().active().has_value(); }
     std::optional<std::int64_t> lag() const override
     {
-        return stalled_ ? std::optional(stalled_->unread) : consumer_lag({}, cluster_);
+        if (stalled_)
+            return stalled_->unread;
+        std::optional<std::int64_t> total;
+        for (auto const& [name, status] : consumers_)
+            if (std::optional<std::int64_t> const own = lag_of(name, status))
+                total = total.value_or(0) + *own;
+        return total;
     }
     UnmetState describe_largest_lag() const override
     {
-        return stalled_ ? stalled_->lack : largest_lag(cluster_);
+        return stalled_ ? stalled_->lack : largest_lag();
     }
     std::optional<UnmetState> unstable_group() const override
     {
@@ -133,16 +103,57 @@ private:
         UnmetState lack;
     };
 
+    // The metric consumer.lag of a group or reader that is still meant to read.
+    std::optional<std::int64_t> lag_of(std::string const& name, ConsumerStatus const& status,
+                                       Labels labels = {}) const
+    {
+        labels.emplace(status.is_group ? "group" : "client", name);
+        return status.stopped_as_planned && status.is_group
+                   ? std::nullopt
+                   : consumer_lag(labels, cluster_, groups_);
+    }
+
+    UnmetState largest_lag() const
+    {
+        auto const owner = std::ranges::max_element(consumers_, {}, [&](auto const& consumer) {
+            return lag_of(consumer.first, consumer.second).value_or(0);
+        });
+        auto const& [name, status] = *owner;
+        Labels where;
+        auto const narrow = [&](char const* label, std::vector<std::string> const& values) {
+            where[label] = *std::ranges::max_element(values, {}, [&](std::string const& value) {
+                where[label] = value;
+                return lag_of(name, status, where).value_or(0);
+            });
+        };
+        std::vector<std::string> values;
+        for (TopicView const& topic : cluster_.image().topics())
+            values.push_back(topic.name());
+        narrow("topic", values);
+        values.clear();
+        auto const topic = cluster_.image().topic(std::string_view{where.at("topic")});
+        for (std::int32_t i = 0; i < topic->partition_count(); ++i)
+            values.push_back(std::to_string(i));
+        narrow("partition", values);
+        std::string const partition = where.at("topic") + "-" + where.at("partition");
+        return {fmt::format("the total consumer lag is {} records, including {} for {}{} on {}",
+                            lag().value_or(0), lag_of(name, status, where).value_or(0),
+                            status.is_group ? "group " : "", name, partition),
+                partition};
+    }
+
     Situation const& cluster_;
+    GroupFigures const& groups_;
     std::map<std::string, ConsumerStatus> consumers_;
     std::optional<Stalled> stalled_;
 };
 
 }  // namespace
 
-std::unique_ptr<FinalState> simulated_final_state(Situation const& cluster, RunResult const& result)
+std::unique_ptr<FinalState>
+simulated_final_state(Situation const& cluster, GroupFigures const& groups, RunResult const& result)
 {
-    return std::make_unique<SimulatedState>(cluster, result);
+    return std::make_unique<SimulatedState>(cluster, groups, result);
 }
 
 }  // namespace odradek::kafka

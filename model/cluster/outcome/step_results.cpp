@@ -26,8 +26,8 @@ std::map<std::uint32_t, StepState> step_states(TimelineState const& steps, RunRe
     for (Deed const& step : steps.applied)
         if (step.reached_healing)
             states[step.step] = StepState::lasting;
-    for (Notice const& notice : result.notices)
-        if (notice.step)
+    for (Finding const& notice : from_source(result.findings, Finding::Source::notice))
+        if (notice.step && notice.name != "step-without-effect")
             states[*notice.step] = notice.name == "step-refused"      ? StepState::refused
                                    : notice.name == "step-unfinished" ? StepState::unfinished
                                                                       : StepState::not_run;

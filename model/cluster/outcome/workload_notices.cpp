@@ -25,7 +25,7 @@ std::string shared_id_text(Producer const& producer, Situation const& cluster)
 }
 
 void add_start_notice(Workload const& workload, RunResult const& result, Situation const& cluster,
-                      std::vector<Notice>& notices)
+                      Findings& notices)
 {
     bool has_started = false;
     std::uint64_t records = 0;
@@ -48,20 +48,20 @@ void add_start_notice(Workload const& workload, RunResult const& result, Situati
         (shared.empty() ? "" : "; " + shared);
     auto const* const producer = std::get_if<ProducerWorkload>(&workload.is);
     if (!has_started)
-        notices.push_back(
-            {"workload-not-started", workload.name,
-             fmt::format("no client of {} started before the run ended", workload.name), true});
+        notices.push_back(Finding::doubt(
+            "workload-not-started", workload.name,
+            fmt::format("no client of {} started before the run ended", workload.name)));
     else if (records == 0 && (producer != nullptr ? producer->records != 0 : timed_out))
-        notices.push_back({"workload-not-started", workload.name,
-                           workload.name + " never sent a record" + reasons, true});
+        notices.push_back(Finding::doubt("workload-not-started", workload.name,
+                                         workload.name + " never sent a record" + reasons));
     else if (timed_out && !shared.empty())
-        notices.push_back(
-            {"transactional-id-shared", workload.name, workload.name + " was blocked" + reasons});
+        notices.push_back(Finding::note("transactional-id-shared", workload.name,
+                                        workload.name + " was blocked" + reasons));
 }
 
 // Explains the number of consumed records, and what a manual commit includes with a worker thread.
 void add_unprocessed_notice(Workload const& workload, RunResult const& result,
-                            Situation const& cluster, std::vector<Notice>& notices)
+                            Situation const& cluster, Findings& notices)
 {
     auto const* const reader = std::get_if<ReaderWorkload>(&workload.is);
     if (reader == nullptr || !reader->group)
@@ -77,19 +77,18 @@ void add_unprocessed_notice(Workload const& workload, RunResult const& result,
                                   reader->group->pattern == GroupSpec::Pattern::at_least_once &&
                                   (reader->group->commit == GroupSpec::Commit::synchronous ||
                                    reader->group->commit == GroupSpec::Commit::asynchronous);
-    notices.push_back(
-        {"polled-not-processed", workload.name,
-         fmt::format("{} polled {} more than it processed{}", workload.name,
-                     count_text(static_cast<std::int64_t>(polled - group->records), "record"),
-                     commits_finished ? R"(; it commits only finished work, unlike "pattern": )"
-                                        R"("commit-after-poll")"
-                                      : "")});
+    notices.push_back(Finding::note(
+        "polled-not-processed", workload.name,
+        fmt::format("{} polled {} more than it processed{}", workload.name,
+                    count_text(static_cast<std::int64_t>(polled - group->records), "record"),
+                    commits_finished ? R"(; it commits only finished work, unlike "pattern": )"
+                                       R"("commit-after-poll")"
+                                     : "")));
 }
 
 }  // namespace
 
-void add_workload_notices(RunResult const& result, Situation const& cluster,
-                          std::vector<Notice>& notices)
+void add_workload_notices(RunResult const& result, Situation const& cluster, Findings& notices)
 {
     for (Workload const& workload : cluster.scenario.workloads)
         if (workload.count != 0 && !std::holds_alternative<ExternalWorkload>(workload.is)) {

@@ -33,7 +33,7 @@ public:
     std::optional<std::int64_t> metric(std::string_view name, Labels const& labels,
                                        Names const& names) const;
     // Adds the result section, receipts and notices. Call it after the other notices are complete.
-    void report(Scenario const& scenario, Names const& names, RunResult& result) const;
+    void report(Names const& names, RunResult& result) const;
 
 private:
     struct ClientStatistics {

@@ -169,6 +169,7 @@ void GroupMonitor::Report::add_records(SharePartitionKey const& key,
                                                                    : Why::skipped;
         auto const size = static_cast<std::uint64_t>(range.records);
         totals.account.inputs[outcome_of(range)] += size;
+        totals.account.exhausted += range.fate == Fate::exhausted && !range.is_lost ? size : 0;
         (range.deliveries > 0 ? totals.account.consumption.received
                               : totals.account.consumption.missed[missed_reason]) += size;
     }
@@ -225,7 +226,6 @@ void GroupMonitor::Report::add_group(std::string const& group, Totals& totals)
     account.inputs[dead_lettered] =
         std::min(account.inputs[rejected], static_cast<std::uint64_t>(dead_letters));
     account.inputs[rejected] -= account.inputs[dead_lettered];
-    account.exhausted = static_cast<std::uint64_t>(fates[Fate::exhausted]);
     account.exhausted_without_fault = static_cast<std::uint64_t>(totals.exhausted_without_fault);
     result_.accounts.push_back(std::move(account));
 }
@@ -233,8 +233,8 @@ void GroupMonitor::Report::add_group(std::string const& group, Totals& totals)
 void GroupMonitor::Report::add_notices(std::string const& group, Totals& totals)
 {
     auto const notice = [&](char const* name, bool inconclusive, std::string const& text) {
-        result_.notices.push_back(
-            {name, group, fmt::format("share group {} {}", group, text), inconclusive});
+        result_.findings.push_back(Finding::notice(
+            name, group, fmt::format("share group {} {}", group, text), inconclusive));
     };
     auto& fates = totals.fates;
     std::uint64_t const all = totals.account.inputs.total();
@@ -258,12 +258,11 @@ void GroupMonitor::Report::add_notices(std::string const& group, Totals& totals)
                         reasons));
 }
 
-void GroupMonitor::report(Scenario const& scenario, Names const& names, RunResult& result) const
+void GroupMonitor::report(Names const& names, RunResult& result) const
 {
     if (!finished_ || checker_.partitions().empty())
         return;
     Report(*this, names, result).write();
-    weigh(result.notices, scenario.expect);
 }
 
 }  // namespace odradek::kafka::share

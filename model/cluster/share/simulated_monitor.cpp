@@ -108,7 +108,7 @@ public:
     void report(check::ClusterEnd const& /*end*/, Situation const& cluster,
                 check::Judges const& /*checkers*/, RunResult& result) const override
     {
-        groups_.report(cluster.scenario, cluster.names, result);
+        groups_.report(cluster.names, result);
     }
 
 private:

@@ -4,7 +4,8 @@
 #include <utility>
 
 #include "model/base/observations/wire.h"
-#include "model/cluster/figures/measures.h"
+#include "model/cluster/steps/derived_events.h"
+#include "model/scenario/conditions/metric_table.h"
 #include "model/scenario/properties/condition_parts.h"
 
 namespace odradek::kafka {
@@ -33,43 +34,51 @@ ConditionState::ConditionState(Condition const& condition, Truth without_value)
 void ConditionState::collect(Condition const& condition, std::vector<Event>& events)
 {
     if (auto const* event = std::get_if<EventCondition>(&condition.is)) {
-        events.push_back({Occurrence(*event), leaves_.size()});
+        events.push_back({EventMatcher(*event), leaves_.size()});
         leaves_.emplace_back();
     } else if (auto const* metric = std::get_if<MetricCondition>(&condition.is)) {
-        leaves_.push_back({metric, 0, std::nullopt, is_metadata_gauge(metric->metric)});
+        leaves_.push_back(
+            {metric, 0, std::nullopt, metric_row(metric->metric).has(MetricRow::of_metadata)});
     }
     for (Condition const& operand : condition_operands(condition))
         collect(operand, events);
 }
 
-bool ConditionState::count(Event const& event, Occurrence::Match match)
+void ConditionState::mark_kinds(std::vector<bool>& kinds) const
 {
-    Leaf& leaf = leaves_[event.leaf];
-    if (!match.missing_field.empty())
-        leaf.missing_field = match.missing_field;
-    if (!match.is_match)
-        return false;
-    ++leaf.seen;
-    ++leaf.total;
-    has_new_event_ = true;
-    return true;
+    for (Event const& event : *events_) {
+        kinds.resize(std::max<std::size_t>(kinds.size(), event.is.kind() + 1));
+        kinds[event.is.kind()] = true;
+    }
 }
 
 void ConditionState::see(Observation const& fact, Names const& names)
 {
+    bool has_matched = false;
     for (Event const& event : *events_)
-        if (count(event, event.is.match(fact, names))) {
-            if (auto const* const request = get_if<ExternalRequest>(&fact))
-                requester_ = request->client;
-            else if (auto const* const call = get_if<ServiceRequest>(&fact))
-                requester_ = call->client;
+        if (event.is.kind() == fact.index() && event.is.matches(fact, names)) {
+            ++leaves_[event.leaf].seen;
+            ++leaves_[event.leaf].total;
+            has_matched = true;
         }
+    if (!has_matched)
+        return;
+    location_ = location_of(fact);
+    if (auto const* const request = get_if<ExternalRequest>(&fact))
+        requester_ = request->client;
+    else if (auto const* const call = get_if<ServiceRequest>(&fact))
+        requester_ = call->client;
+    if (waits_for_event_ && holds({}, {})) {
+        ++pending_;
+        reset_events();
+    }
 }
 
-void ConditionState::see(WorldEvent const& happened)
+// The same number of events again makes the condition true again.
+void ConditionState::reset_events()
 {
-    for (Event const& event : *events_)
-        count(event, event.is.match(happened));
+    for (Leaf& leaf : leaves_)
+        leaf.seen = 0;
 }
 
 auto ConditionState::evaluate(Condition const& condition, std::size_t& leaf, sim::Instant now,
@@ -125,20 +134,18 @@ std::optional<sim::Instant> ConditionState::due_after(sim::Instant time) const
     return next;
 }
 
-bool ConditionState::became_true(sim::Instant now, MetricSource const& metrics)
+std::int64_t ConditionState::times_became_true(sim::Instant now, MetricSource const& metrics)
 {
-    if (waits_for_event_ && !std::exchange(has_new_event_, false))
-        return false;
+    if (waits_for_event_)
+        return std::exchange(pending_, 0);
     bool const is = holds(now, metrics);
     bool const became = is && !was_true_;
     was_true_ = is;
     if (became && only_events_) {
-        // The same number of events again makes it true again.
-        for (Leaf& leaf : leaves_)
-            leaf.seen = 0;
+        reset_events();
         was_true_ = false;
     }
-    return became;
+    return became ? 1 : 0;
 }
 
 }  // namespace odradek::kafka

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "model/cluster/steps/occurrence.h"
+#include "model/scenario/conditions/matching.h"
 #include "model/scenario/scenario.h"
 #include "sim/time.h"
 
@@ -40,7 +40,6 @@ public:
         std::uint64_t metadata{0};               // then it was asked for last,
         std::optional<std::int64_t> value{};     // and was this.
         std::int64_t total{0};                   // Like `seen`, but never reset.
-        std::string_view missing_field{};        // A field of `where` that such an event lacked.
     };
 
     // The condition must outlive the state. A comparison is `without_value` while its metric has no
@@ -49,13 +48,8 @@ public:
 
     // Takes note of something that happened.
     void see(Observation const& fact, Names const& names);
-    void see(WorldEvent const& event);
     // Marks the kinds of facts that count for it. Others need not be shown to it.
-    void mark_kinds(std::vector<bool>& kinds) const
-    {
-        for (Event const& event : *events_)
-            event.is.mark_kinds(kinds);
-    }
+    void mark_kinds(std::vector<bool>& kinds) const;
     // Nothing else can make it true.
     bool waits_for_event() const { return waits_for_event_; }
     // Is it the case now? Metric conditions with `holds` need to be asked whenever something
@@ -66,17 +60,25 @@ public:
     std::vector<Leaf> const& leaves() const { return leaves_; }
     // True once each time the condition becomes the case; an event condition counts anew after
     // that. Where nothing but events can make it so, it is not looked at before one has.
-    bool became_true(sim::Instant now, MetricSource const& metrics);
+    bool became_true(sim::Instant now, MetricSource const& metrics)
+    {
+        return times_became_true(now, metrics) != 0;
+    }
+    // Events at one instant, such as the elections after a crash, each count.
+    std::int64_t times_became_true(sim::Instant now, MetricSource const& metrics);
+    bool is_quiet() const { return waits_for_event_ && pending_ == 0; }  // It cannot become true.
+    // The broker at which the last matching event occurred, if another process reported it.
+    std::optional<BrokerId> location() const { return location_; }
     // The client that sent the last matching external request.
     std::optional<std::uint32_t> requester() const { return requester_; }
 
 private:
     struct Event {
-        Occurrence is;
+        EventMatcher is;
         std::size_t leaf{0};
     };
     void collect(Condition const& condition, std::vector<Event>& events);
-    bool count(Event const& event, Occurrence::Match match);
+    void reset_events();
     Truth evaluate(Condition const& condition, std::size_t& leaf, sim::Instant now,
                    MetricSource const& metrics);
 
@@ -85,10 +87,11 @@ private:
     std::shared_ptr<std::vector<Event> const> events_;  // Copies share what does not change.
     std::vector<Leaf> leaves_;
     std::optional<std::uint32_t> requester_;
+    std::optional<BrokerId> location_;
     bool was_true_{false};
     bool only_events_{false};      // It has no metric.
     bool waits_for_event_{false};  // Nothing else can make it true,
-    bool has_new_event_{false};    // and one has happened since it was looked at last.
+    std::int64_t pending_{0};      // and they have, so often, since it was looked at last.
 };
 
 }  // namespace odradek::kafka

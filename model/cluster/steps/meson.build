@@ -1,7 +1,7 @@
 sources += files(
   'admin_steps.cpp',
   'conditions.cpp',
-  'occurrence.cpp',
+  'derived_events.cpp',
   'operator.cpp',
   'orders.cpp',
   'property_monitor.cpp',

@@ -10,6 +10,8 @@
 #include "model/cluster/figures/metrics.h"
 #include "model/cluster/process.h"
 #include "model/cluster/situation.h"
+#include "model/scenario/conditions/metric_table.h"
+#include "model/scenario/conditions/reachability.h"
 #include "model/scenario/properties/condition_parts.h"
 #include "sim/trace/one_line.h"
 
@@ -28,11 +30,10 @@ std::optional<bool> is_negated(MetricCondition const& comparison, Condition cons
     return std::nullopt;
 }
 
-// These metrics are the smallest value of their partitions, which can hide another one's.
+// The smallest value of several partitions can hide another one's.
 bool is_partition_gauge(MetricCondition const& comparison)
 {
-    return comparison.metric.starts_with("partition.") &&
-           comparison.value.unit == Quantity::Unit::count;
+    return metric_row(comparison.metric).has(MetricRow::of_each_partition);
 }
 
 struct Witness {
@@ -45,19 +46,12 @@ std::optional<Witness> find_witness(MetricCondition const& comparison, Condition
                                     Cluster const& cluster)
 {
     bool const wanted = !is_negated(comparison, whole).value();
-    MetricSource const metrics = cluster.metrics();
     std::optional<Witness> found;
-    MetricCondition one = comparison;
-    cluster.image().for_each_partition([&](TopicPartition id, auto const& /*state*/) {
-        one.labels = {{"topic", cluster.names().topic(id.topic)},
-                      {"partition", std::to_string(id.partition)}};
-        if (found || !names_it(comparison.labels, "topic", one.labels["topic"]) ||
-            !names_it(comparison.labels, "partition", one.labels["partition"]))
-            return;
-        if (auto const value = metrics.value(one);
-            value && compare_metric(*value, comparison) == wanted)
-            found = Witness{id, *value};
-    });
+    for_each_partition_value(comparison.metric, comparison.labels, cluster.situation(),
+                             [&](TopicPartition id, std::int64_t value) {
+                                 if (!found && compare_metric(value, comparison) == wanted)
+                                     found = Witness{id, value};
+                             });
     return found;
 }
 
@@ -101,6 +95,34 @@ std::string property_text(Sometimes const& entry)
            (entry.min == 1 ? "" : fmt::format(", {} times", entry.min));
 }
 
+// The reason why this run could not have satisfied the part; empty if it could have.
+std::string gap_in(Condition const& leaf, bool has_had_value, Cluster const& cluster,
+                   Figures const& figures)
+{
+    if (auto const* const metric = std::get_if<MetricCondition>(&leaf.is)) {
+        MetricBound selection;
+        selection.metric = metric->metric;
+        selection.labels = metric->labels;
+        std::string const name = labelled_name(metric->metric, metric->labels);
+        if (!has_had_value)
+            return name + " never had a value";
+        return subjects_of(selection, cluster.situation(), figures).started == 0
+                   ? name + " had no active client or partition"
+                   : "";
+    }
+    auto const& event = std::get<EventCondition>(leaf.is);
+    if (event.where.contains("partition") &&
+        selected_topics(event.where, cluster.situation()).started == 0)
+        return labelled_name(event.event, event.where) + " names a partition that never existed";
+    if (cluster.scenario().external || !cluster.scenario().has_external_workload())
+        return "";
+    Scenario simulated = cluster.scenario();
+    std::erase_if(simulated.workloads,
+                  [](Workload const& workload) { return meets(workload, Need::external_client); });
+    std::optional<Obstacle> const obstacle = obstacle_to(event, simulated);
+    return obstacle ? "no real client took part, and " + obstacle->problem : "";
+}
+
 }  // namespace
 
 PropertyMonitor::PropertyMonitor(std::vector<Sometimes> const& entries)
@@ -114,12 +136,6 @@ void PropertyMonitor::see(Observation const& observation, Names const& names)
 {
     for (Watched& watched : watched_)
         watched.condition.see(observation, names);
-}
-
-void PropertyMonitor::see(WorldEvent const& event)
-{
-    for (Watched& watched : watched_)
-        watched.condition.see(event);
 }
 
 void PropertyMonitor::record_changes(Watched& watched, check::Moment now)
@@ -164,13 +180,19 @@ void PropertyMonitor::check(Cluster& cluster, sim::Instant time)
     check::Moment const now{time, cluster.last().event.seq};
     next_sample_.reset();
     for (Watched& watched : watched_) {
+        if (watched.condition.is_quiet()) {
+            record_changes(watched, now);
+            continue;
+        }
         Condition const& condition = watched.entry->when;
-        bool const has_occurred =
-            watched.condition.became_true(time, metrics_of_property(condition, cluster));
+        std::int64_t const times =
+            watched.condition.times_became_true(time, metrics_of_property(condition, cluster));
         record_changes(watched, now);
-        watched.occurrences += has_occurred ? 1 : 0;
-        if (has_occurred && watched.is_broken()) {
+        watched.occurrences += times;
+        if (times != 0 && watched.is_broken()) {
             check::Violation violation = violation_of(watched, now);
+            violation.count = static_cast<std::uint64_t>(
+                std::min(times, watched.occurrences - watched.entry->min + 1));
             violation.partition = partition_of_violation(condition, cluster);
             cluster.verdicts().property_violated(watched.entry->name, std::move(violation));
         }
@@ -200,22 +222,15 @@ void PropertyMonitor::add_pending_work(Cluster const& cluster, std::vector<Pendi
                             cluster.scenario().run.max_settle_extension, deadline->ns});
 }
 
-void PropertyMonitor::report(Cluster const& cluster, RunResult& result) const
+void PropertyMonitor::report(Cluster const& cluster, Figures const& figures,
+                             RunResult& result) const
 {
     for (Watched const& watched : watched_) {
         std::string const& name = watched.entry->name;
         std::string gap;
         std::vector<Condition const*> const leaves = condition_leaves(watched.entry->when);
-        for (std::size_t i = 0; i < leaves.size() && !watched.is_broken(); ++i) {
-            ConditionState::Leaf const& leaf = watched.condition.leaves()[i];
-            if (leaf.metric != nullptr && !watched.changes[i].has_had_value)
-                gap =
-                    labelled_name(leaf.metric->metric, leaf.metric->labels) + " never had a value";
-            else if (!leaf.missing_field.empty() && leaf.total == 0)
-                gap =
-                    fmt::format("the event {} has no field {}",
-                                std::get<EventCondition>(leaves[i]->is).event, leaf.missing_field);
-        }
+        for (std::size_t i = 0; i < leaves.size() && !watched.is_broken() && gap.empty(); ++i)
+            gap = gap_in(*leaves[i], watched.changes[i].has_had_value, cluster, figures);
         auto const violations = static_cast<std::uint64_t>(
             std::max<std::int64_t>(watched.occurrences - watched.entry->min + 1, 0));
         result.properties.push_back({.name = name,
@@ -225,16 +240,15 @@ void PropertyMonitor::report(Cluster const& cluster, RunResult& result) const
         if (!result.inconclusive_because.empty())
             continue;
         if (!gap.empty())
-            result.notices.push_back(
-                {"nothing-checked", name,
-                 fmt::format("{} had nothing to check: {}", name, sim::one_line(gap)), true});
+            result.findings.push_back(Finding::doubt(
+                "nothing-checked", name,
+                fmt::format("{} had nothing to check: {}", name, sim::one_line(gap))));
         else if (auto const deadline = deadline_of(watched, cluster))
-            result.notices.push_back(
-                {"property-undecided", name,
-                 fmt::format("the run ended before it had decided {}, which breaks at {} if "
-                             "nothing changes; raise run.settle or run.maxSettleExtension",
-                             name, to_string(*deadline)),
-                 true});
+            result.findings.push_back(Finding::doubt(
+                "property-undecided", name,
+                fmt::format("the run ended before it had decided {}, which breaks at {} if "
+                            "nothing changes; raise run.settle or run.maxSettleExtension",
+                            name, to_string(*deadline))));
     }
 }
 

@@ -12,6 +12,7 @@
 namespace odradek::kafka {
 
 class Cluster;
+class Figures;
 struct RunResult;
 
 class PropertyMonitor {
@@ -21,7 +22,6 @@ public:
 
     bool empty() const { return watched_.empty(); }
     void see(Observation const& observation, Names const& names);
-    void see(WorldEvent const& event);
     // Reports the properties that are broken at that time. Call it after each change, and at
     // next_sample().
     void check(Cluster& cluster, sim::Instant time);
@@ -30,7 +30,7 @@ public:
     // A run continues until each `holds` that is running has ended or expired.
     void add_pending_work(Cluster const& cluster, std::vector<PendingWork>& work) const;
     // Lists the properties, with a notice for each one that the run has not decided.
-    void report(Cluster const& cluster, RunResult& result) const;
+    void report(Cluster const& cluster, Figures const& figures, RunResult& result) const;
 
 private:
     struct Change {

@@ -43,17 +43,7 @@ void Watches::update_conditions(Observation const& observation, Names const& nam
             watch.condition.see(observation, names);
 }
 
-void Watches::see(WorldEvent const& event)
-{
-    has_unchecked_event_ = true;
-    for (Awaited& watch : awaited_)
-        watch.condition.see(event);
-    for (Counted& watch : counted_)
-        if (!watch.removed)
-            watch.condition.see(event);
-}
-
-void Watches::check(sim::Agenda& agenda, Script& script, std::optional<NodeId> trigger_node,
+void Watches::check(sim::Agenda& agenda, Script& script, TriggerOrigin const& origin,
                     MetricSource const& metrics)
 {
     if (is_quiet())
@@ -62,7 +52,7 @@ void Watches::check(sim::Agenda& agenda, Script& script, std::optional<NodeId> t
     sim::Instant const now = agenda.now();
     for (auto& [step, condition] : awaited_) {
         if (script.timeline().waits_for_condition(step) && condition.became_true(now, metrics))
-            script.condition_met(agenda, step, {trigger_node, condition.requester()});
+            script.condition_met(agenda, step, origin.of(condition));
         std::optional<sim::Instant> const due = condition.due_after(now);
         if (!due || due == recheck_at_)
             continue;
@@ -82,8 +72,7 @@ void Watches::sample(sim::Instant time, MetricSource const& metrics)
 
 void Watches::sample_condition(Counted& watch, sim::Instant time, MetricSource const& metrics)
 {
-    if (watch.condition.became_true(time, metrics))
-        ++watch.seen;
+    watch.seen += static_cast<std::uint64_t>(watch.condition.times_became_true(time, metrics));
     std::optional<sim::Instant> const due = watch.condition.due_after(time);
     if (due && (!next_sample_ || *due < *next_sample_))
         next_sample_ = due;

@@ -9,6 +9,7 @@
 #include "model/cluster/engine.h"
 #include "model/cluster/steps/conditions.h"
 #include "model/cluster/steps/script.h"
+#include "model/cluster/steps/trigger_origin.h"
 
 namespace odradek::kafka {
 
@@ -31,11 +32,10 @@ public:
         if (observation.index() < kinds_.size() && kinds_[observation.index()])
             update_conditions(observation, names);
     }
-    void see(WorldEvent const& event);
     // check() would do nothing.
     bool is_quiet() const { return only_events_ && !has_unchecked_event_; }
-    // Reevaluates the conditions after a change. `trigger_node` is the process that caused it.
-    void check(sim::Agenda& agenda, Script& script, std::optional<NodeId> trigger_node,
+    // Reevaluates the conditions after a change.
+    void check(sim::Agenda& agenda, Script& script, TriggerOrigin const& origin,
                MetricSource const& metrics);
 
     // A metric condition can become true through elapsed time alone. A step trigger schedules an
@@ -60,7 +60,7 @@ private:
     std::vector<Awaited> awaited_;  // By step.
     std::vector<Counted> counted_;
     std::vector<bool> kinds_;  // The observation types that any condition depends on.
-    // Whether all conditions need an observation or a WorldEvent to become true, and whether one
+    // Whether all conditions need an observation to become true, and whether one
     // has arrived since the last check.
     bool only_events_{true};
     bool has_unchecked_event_{false};

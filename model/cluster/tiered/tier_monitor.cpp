@@ -170,12 +170,12 @@ public:
     }
 
     void report(check::ClusterEnd const& /*end*/, Situation const& cluster,
-                check::Judges const& /*checkers*/, RunResult& result) const override
+                check::Judges const& checkers, RunResult& result) const override
     {
         add_tier_results(partitions_,
                          local_segments_ ? *local_segments_
                                          : local_segment_table(partitions_, cluster),
-                         cluster, result);
+                         cluster, checkers.violations(), result);
     }
 
 private:

@@ -182,7 +182,7 @@ std::string reason_for_no_upload(std::optional<ReplicaView> const& leader)
 }
 
 void add_tier_notices(MonitoredPartitions const& partitions, Situation const& cluster,
-                      std::vector<Notice>& notices)
+                      Findings& notices)
 {
     std::map<TopicId, RemoteTraffic> topics;
     for (auto const& [id, partition] : partitions) {
@@ -196,41 +196,42 @@ void add_tier_notices(MonitoredPartitions const& partitions, Situation const& cl
         }
     }
     if (topics.empty())
-        notices.push_back(
-            {"nothing-uploaded", "",
-             "tiered storage is enabled on the brokers, but no topic has remote.storage.enable"});
+        notices.push_back(Finding::note(
+            "nothing-uploaded", "",
+            "tiered storage is enabled on the brokers, but no topic has remote.storage.enable"));
     for (auto const& [id, total] : topics) {
         std::string const name = cluster.names.topic(id);
         if (total.uploads == 0)
-            notices.push_back(
-                {"nothing-uploaded", name,
-                 fmt::format("topic {} uploaded no segment to remote storage: {}", name,
-                             reason_for_no_upload(view_leader(cluster, {id, 0})))});
+            notices.push_back(Finding::note(
+                "nothing-uploaded", name,
+                fmt::format("topic {} uploaded no segment to remote storage: {}", name,
+                            reason_for_no_upload(view_leader(cluster, {id, 0})))));
         if (total.timed_out > total.reads)
-            notices.push_back({"remote-reads-timed-out", name,
-                               fmt::format("{} of {} remote reads of topic {} took longer than "
-                                           "remote.fetch.max.wait.ms and returned no records",
-                                           total.timed_out, total.timed_out + total.reads, name)});
+            notices.push_back(
+                Finding::note("remote-reads-timed-out", name,
+                              fmt::format("{} of {} remote reads of topic {} took longer than "
+                                          "remote.fetch.max.wait.ms and returned no records",
+                                          total.timed_out, total.timed_out + total.reads, name)));
     }
 }
 
 // The liveness invariants cannot tell slow work from stuck work until the cluster is at rest.
 void add_pending_work_notice(MonitoredPartitions const& partitions, Situation const& cluster,
-                             RunResult& result)
+                             std::vector<check::Violation> const& violations, RunResult& result)
 {
     std::set<TopicPartition> reported;
-    for (check::Violation const& violation : result.violations)
+    for (check::Violation const& violation : violations)
         if (violation.name == "tiering-progress" || violation.name == "remote-garbage")
             reported.insert(violation.partition);
     for (auto const& [id, partition] : partitions)
         if (std::string const work = pending_work(partition, view_leader(cluster, id));
             !work.empty() && !reported.contains(id))
-            return result.notices.push_back(
-                {"tiering-unfinished", cluster.names.topic(id.topic),
-                 fmt::format(
-                     "{} still had {} when the run ended; tiering-progress and remote-garbage need "
-                     "a cluster at rest, so raise run.settle to check that this work finishes",
-                     cluster.names.partition(id), work)});
+            return result.findings.push_back(Finding::note(
+                "tiering-unfinished", cluster.names.topic(id.topic),
+                fmt::format(
+                    "{} still had {} when the run ended; tiering-progress and remote-garbage need "
+                    "a cluster at rest, so raise run.settle to check that this work finishes",
+                    cluster.names.partition(id), work)));
 }
 
 // The durations in one column of a table.
@@ -319,11 +320,12 @@ std::string pending_work(MonitoredPartition const& partition,
 }
 
 void add_tier_results(MonitoredPartitions const& partitions, ResultTable local_segments,
-                      Situation const& cluster, RunResult& result)
+                      Situation const& cluster, std::vector<check::Violation> const& violations,
+                      RunResult& result)
 {
-    add_tier_notices(partitions, cluster, result.notices);
+    add_tier_notices(partitions, cluster, result.findings);
     if (result.inconclusive_because.empty())
-        add_pending_work_notice(partitions, cluster, result);
+        add_pending_work_notice(partitions, cluster, violations, result);
     result.sections.push_back(
         {"tieredStorage",
          "Tiered storage",

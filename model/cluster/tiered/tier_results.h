@@ -40,6 +40,7 @@ ResultTable outage_tolerance_table(MonitoredPartitions const& partitions, Situat
 std::string pending_work(MonitoredPartition const& partition,
                          std::optional<ReplicaView> const& leader);
 void add_tier_results(MonitoredPartitions const& partitions, ResultTable local_segments,
-                      Situation const& cluster, RunResult& result);
+                      Situation const& cluster, std::vector<check::Violation> const& violations,
+                      RunResult& result);
 
 }  // namespace odradek::kafka::tiered

@@ -88,7 +88,7 @@ void ClassicGroups::join(RequestId request, JoinGroupRequest const& message)
     else if (!group.is(GroupState::empty))
         accepted = member != nullptr || group.members().size() < most;
     if (!accepted) {
-        group.remove(message.member_id);
+        drop_member(group, message.member_id, RemovalReason::group_full);
         at_.out.note(words::JoinRefused{.group = message.group,
                                         .member = message.client_id,
                                         .error = Error::group_max_size_reached,
@@ -226,6 +226,7 @@ void ClassicGroups::rejoin_static(Entry& entry, ClassicGroup& group, RequestId r
     // KAFKA-8500: in whatever state the group is. Without, two members share the instance.
     if (!at_.switches[rule::static_member_replaced] && !group.is(GroupState::stable))
         return add_member(entry, group, request, message, new_id);
+    at_.out.observe(GroupMemberRemoved{at_.self, group.id(), old.id, RemovalReason::replaced});
     ClassicMember& mine = group.replace_static(message.instance_id, new_id);
     mine.protocols = message.protocols;
     mine.rebalance_timeout = message.rebalance_timeout;
@@ -412,7 +413,7 @@ void ClassicGroups::leave(RequestId request, LeaveGroupRequest const& message)
         refuse_join(*member->awaiting_join, Error::unknown_member_id);
     // Only the new coordinator rebalances when a pending member leaves.
     bool const rebalances = member != nullptr || !has_legacy_coordinator(at_.version, at_.config);
-    group->remove(id);
+    drop_member(*group, id, RemovalReason::left);
     if (rebalances &&
         (group->is(GroupState::stable) || group->is(GroupState::completing_rebalance)))
         rebalance_or_complete(*entry, *group, reason);

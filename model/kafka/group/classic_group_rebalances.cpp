@@ -134,7 +134,7 @@ void ClassicGroups::complete_join(Entry& entry, ClassicGroup& group)
             clients.push_back(member.client_id);
         }
     for (std::string const& id : gone)
-        group.remove(id);
+        drop_member(group, id, RemovalReason::rebalance_timeout);
     if (!gone.empty())
         at_.out.note(words::MembersGone{group.id(), clients, "not back in time for the rebalance"});
     if (!group.elect_joined_leader() && !group.members().empty()) {
@@ -203,6 +203,13 @@ void ClassicGroups::propagate_assignment(ClassicGroup& group, Error error)
     }
 }
 
+void ClassicGroups::drop_member(ClassicGroup& group, std::string const& id, RemovalReason reason)
+{
+    if (group.member(id) != nullptr)
+        at_.out.observe(GroupMemberRemoved{at_.self, group.id(), id, reason});
+    group.remove(id);
+}
+
 void ClassicGroups::remove_member(Entry& entry, ClassicGroup& group, std::string const& id,
                                   std::string const& why)
 {
@@ -212,7 +219,7 @@ void ClassicGroups::remove_member(Entry& entry, ClassicGroup& group, std::string
         response.error = Error::unknown_member_id;
         at_.out.reply(*member->awaiting_join, std::move(response));
     }
-    group.remove(id);
+    drop_member(group, id, RemovalReason::session_expired);
     if (group.is(GroupState::stable) || group.is(GroupState::completing_rebalance))
         rebalance_or_complete(entry, group, why);
     else if (group.is(GroupState::preparing_rebalance) && group.all_joined())

@@ -140,7 +140,7 @@ void ClassicGroups::on_sync_due(Entry& entry, ClassicGroup& group)
     for (std::string const& id : std::exchange(group.pending_syncs, {})) {
         if (ClassicMember const* const member = group.member(id))
             late.push_back(member->client_id);
-        group.remove(id);
+        drop_member(group, id, RemovalReason::rebalance_timeout);
     }
     prepare_rebalance(entry, group, words::listed(late) + " joined but did not sync");
 }

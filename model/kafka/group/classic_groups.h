@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/observations/groups.h"
 #include "model/kafka/group/classic_group.h"
 #include "model/kafka/group/group_kind.h"
 #include "model/kafka/group/group_records.h"
@@ -102,6 +103,8 @@ private:
     void complete_join(Entry& entry, ClassicGroup& group);
     void write_assignment(Entry& entry, ClassicGroup const& group, SyncGroupRequest const& message);
     void propagate_assignment(ClassicGroup& group, Error error);
+    // Also forgets a pending member, which is no removal.
+    void drop_member(ClassicGroup& group, std::string const& id, RemovalReason reason);
     void remove_member(Entry& entry, ClassicGroup& group, std::string const& id,
                        std::string const& why);
     void on_static_rejoin(ClassicGroup& group, StaticRejoin const& rejoin, Error error);

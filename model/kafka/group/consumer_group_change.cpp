@@ -89,7 +89,9 @@ Error ConsumerGroupChange::identify_static(Asking const& asking)
                                     .member = asking.client,
                                     .step = words::MemberStep::back,
                                     .instance = asking.instance});
-    facts.push_back(GroupMemberRemoved{at_.self, group_.id(), replaced, "it is back"});
+    if (replaced != asking.id)
+        facts.push_back(
+            GroupMemberRemoved{at_.self, group_.id(), replaced, RemovalReason::replaced});
     forget_member(group_.id(), replaced, records);
     records.push_back(member_record(group_.id(), asking.id, before.wants));
     records.push_back(target_record(group_.id(), asking.id, group_.target(replaced)));
@@ -358,14 +360,13 @@ void ConsumerGroupChange::reconcile(std::optional<Partitions> const& owned)
 }
 
 // -- Members who go -----------------------------------------------------------------------------
-void ConsumerGroupChange::remove(std::set<std::string> const& members, std::string const& reason)
+void ConsumerGroupChange::remove(std::set<std::string> const& members)
 {
     std::map<std::string, std::size_t> fewer;  // Subscribers of expressions.
     for (std::string const& id : members) {
         forget_member(group_.id(), id, records);
         if (ConsumerGroupMember const* const gone = group_.member(id))
             ++fewer[gone->wants.topic_regex];
-        facts.push_back(GroupMemberRemoved{at_.self, group_.id(), id, reason});
     }
     for (auto const& [regex, count] : fewer)
         if (!regex.empty() && group_.subscribers(regex) == count) {

@@ -44,7 +44,7 @@ public:
     void reconcile(std::optional<Partitions> const& owned);
 
     // -- Members who go
-    void remove(std::set<std::string> const& members, std::string const& reason);
+    void remove(std::set<std::string> const& members);
     // What its expressions stand for now.
     void resolve(std::map<std::string, ResolvedRegex> means);
 

@@ -248,7 +248,7 @@ void ConsumerGroups::leave(RequestId request, LeaveGroupRequest const& message)
         at_.out.reply(request, LeaveGroupResponse{error});
         return;
     }
-    remove(*entry, group, {member->id}, "it leaves",
+    remove(*entry, group, {member->id}, RemovalReason::left, "it leaves",
            answer_of(message.group, request, LeaveGroupResponse{}));
 }
 

@@ -140,8 +140,6 @@ void ConsumerGroups::downgrade(Entry& entry, ConsumerGroup const& group,
     for (auto const& [member, is] : group.members())
         if (without.count(member) == 0)
             add(is, member);
-        else if (joining == nullptr)
-            facts.push_back(GroupMemberRemoved{at_.self, id, member, "it was the last of KIP-848"});
     if (joining != nullptr) {
         add(*joining, *without.begin());
         forget_member(id, joining->id, records);

@@ -3,6 +3,7 @@
 // scheduleConsumerGroupSessionTimeout, scheduleConsumerGroupRebalanceTimeout, onLoaded,
 // refreshRegularExpressions).
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -27,8 +28,8 @@ constexpr Duration removal_backoff{500'000'000};
 }  // namespace
 
 void ConsumerGroups::remove(Entry& entry, ConsumerGroup const& group,
-                            std::set<std::string> const& members, std::string const& reason,
-                            std::optional<Answer> answer)
+                            std::set<std::string> const& members, RemovalReason removal,
+                            std::string const& reason, std::optional<Answer> answer)
 {
     if (at_.out.listening()) {
         std::vector<std::string> clients;
@@ -36,15 +37,20 @@ void ConsumerGroups::remove(Entry& entry, ConsumerGroup const& group,
             clients.push_back(group.member(id)->wants.client_id);
         at_.out.note(words::MembersGone{group.id(), clients, reason});
     }
+    std::vector<Observation> removals;
+    for (std::string const& id : members)
+        removals.push_back(GroupMemberRemoved{at_.self, group.id(), id, removal});
     if (downgrades(group, members, 0))
-        return downgrade(entry, group, members, nullptr, true, {}, {}, std::move(answer));
+        return downgrade(entry, group, members, nullptr, true, {}, std::move(removals),
+                         std::move(answer));
     // cancelTimers: who leaves is waited for no more before it has left. Who was put out by a timer
     // is put out again if it comes to nothing.
     if (answer && !fixed_or_hit(at_.switches[rule::every_member_has_a_session],
                                 "every-member-has-a-session", {.group = std::string{group.id()}}))
         cancel_deadlines(entry, *entry.shard.find_consumer(group.id()), members);
     ConsumerGroupChange change(at_, group);
-    change.remove(members, reason);
+    change.facts = std::move(removals);
+    change.remove(members);
     write(entry, std::string(group.id()), std::move(change.records), std::move(change.facts),
           std::move(answer), reason);
 }
@@ -119,7 +125,7 @@ void ConsumerGroups::on_due(Entry& entry, Due const& what)
         resolve_regexes(entry, id);
     std::erase_if(known.deadlines,
                   [&](auto const& due) { return known.member(due.first) == nullptr; });
-    std::vector<std::pair<std::string, std::string>> late;
+    std::vector<std::tuple<std::string, RemovalReason, std::string>> late;
     for (auto& [member, due] : known.deadlines) {
         char const* why = nullptr;
         // It is forgotten with its deadlines, or, if that cannot be written, looked at again.
@@ -128,7 +134,8 @@ void ConsumerGroups::on_due(Entry& entry, Due const& what)
         };
         if (known.member(member)->has.epoch != due.rebalance_epoch)
             due.rebalance = Instant::never();
-        if (passed(due.session))
+        bool const has_expired = passed(due.session);
+        if (has_expired)
             why = "it was not heard of for its session";
         if (passed(due.rebalance))
             why = "it has not given back in time what others are to have";
@@ -137,13 +144,16 @@ void ConsumerGroups::on_due(Entry& entry, Due const& what)
         if (passed(due.sync))
             why = "it has joined but not synced";
         if (why != nullptr)
-            late.emplace_back(member, why);
+            late.emplace_back(member,
+                              has_expired ? RemovalReason::session_expired
+                                          : RemovalReason::rebalance_timeout,
+                              why);
     }
-    for (auto const& [member, why] : late) {
+    for (auto const& [member, removal, why] : late) {
         // The one before may have been the last of its kind.
         ConsumerGroup const* const group = entry.shard.find_consumer(id);
         if (group != nullptr && group->member(member) != nullptr)
-            remove(entry, *group, {member}, why, std::nullopt);
+            remove(entry, *group, {member}, removal, why, std::nullopt);
     }
     if (ConsumerGroup* const group = entry.shard.find_consumer(id))
         look_at_next(*group);

@@ -212,7 +212,7 @@ void ConsumerGroups::leave(RequestId request, Entry& entry,
         return;
     }
     if (message.member_epoch == leave_group_epoch)
-        return remove(entry, *group, {member->id}, "it leaves",
+        return remove(entry, *group, {member->id}, RemovalReason::left, "it leaves",
                       answer_of(message.group, request, std::move(response)));
     // It will be back: what it has stays its own.
     at_.out.note(words::MemberSteps{.group = group->id(),

@@ -17,6 +17,7 @@
 #include <string>
 #include <vector>
 
+#include "model/base/observations/groups.h"
 #include "model/base/words/group.h"
 #include "model/kafka/group/consumer_group_change.h"
 #include "model/kafka/group/group_kind.h"
@@ -85,7 +86,7 @@ private:
 
     // -- Members who go, and time (consumer_group_time.cpp)
     void remove(Entry& entry, ConsumerGroup const& group, std::set<std::string> const& members,
-                std::string const& reason, std::optional<Answer> answer);
+                RemovalReason removal, std::string const& reason, std::optional<Answer> answer);
     void resolve_regexes(Entry& entry, std::string const& group);
     void expect(ConsumerGroup& group, std::string const& member, Duration within);
     void expect_revocation(ConsumerGroup& group, ConsumerGroupMember const& member);

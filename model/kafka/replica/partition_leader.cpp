@@ -166,15 +166,8 @@ void Partition::commit_isr(ReplicaContext const& at, std::vector<BrokerId> const
     role.pending.reset();
     for (RemoteReplica& remote : role.remotes)
         remote.in_isr = remote.in_maximal_isr = contains(isr, remote.broker);
-    if (!same_epoch)
-        return;
-    auto const lacks = [](std::vector<BrokerId> const& all, std::vector<BrokerId> const& some) {
-        return std::any_of(some.begin(), some.end(), [&](BrokerId b) { return !contains(all, b); });
-    };
-    if (lacks(isr, before))
-        at.out.observe(IsrShrunk{at.self, id_, isr});
-    if (lacks(before, isr))
-        at.out.observe(IsrExpanded{at.self, id_, isr});
+    if (same_epoch && before != isr)
+        at.out.observe(IsrCommitted{at.self, id_, leader_epoch_, partition_epoch_, isr});
 }
 
 Partition::Verifying Partition::begin_verification(ReplicaContext const& at,

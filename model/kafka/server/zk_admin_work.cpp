@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/observations/controller.h"
 #include "model/base/words/topic.h"
 #include "model/kafka/controller/configs.h"
 #include "model/kafka/controller/topics.h"
@@ -90,6 +91,8 @@ struct ZkAdminManager::Executor {
         if (zk::call(task, zk::create(TopicZNode::path(message.name), znode(std::move(topic))))
                 .code != zk::Code::ok)
             return manager.refuse(at, call, exists(message.name));
+        for (ConfigEntry const& config : entries)
+            at.out.observe(ConfigChanged{"topic " + message.name, config.key, config.value});
         at.out.note(words::TopicDecided{message.name, call.assignment.size(),
                                         call.assignment.front().size()});
         manager.wait_for(at, call, message.name, created.partitions, message.options.timeout,
@@ -280,6 +283,11 @@ private:
                     configs.erase(change->key);
             }
         Problem problem = write_configs(task, entity, std::move(configs));
+        for (MetadataRecord const& record : decision.records)
+            if (auto const* const change = std::get_if<ConfigRecord>(&record);
+                change != nullptr && problem.error == Error::none && task.is_new())
+                at.out.observe(
+                    ConfigChanged{change->resource, change->key, change->value.value_or("")});
         if (problem.error == Error::none)
             zk::call(task, zk::Request{zk::Operation{.verb = zk::OpCode::create,
                                                      .path = ConfigChangeZNode::sequence_path(),

@@ -51,14 +51,16 @@ std::uint32_t RemoteStore::add_fault(RemoteStoreDetails const& details, std::vec
     return last_fault_;
 }
 
-void RemoteStore::heal(std::vector<NodeId> const& brokers, std::optional<std::uint32_t> step)
+bool RemoteStore::heal(std::vector<NodeId> const& brokers, std::optional<std::uint32_t> step)
 {
+    std::size_t healed = 0;
     for (auto& [number, fault] : faults_)
         if (!step || *step == fault.step)
-            std::erase_if(fault.brokers, [&](NodeId node) {
+            healed += std::erase_if(fault.brokers, [&](NodeId node) {
                 return brokers.empty() || std::ranges::contains(brokers, node);
             });
     std::erase_if(faults_, [](auto const& entry) { return entry.second.brokers.empty(); });
+    return healed != 0;
 }
 
 RemoteStoreDetails RemoteStore::conditions_of(Call const& call) const

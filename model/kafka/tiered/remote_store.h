@@ -34,7 +34,7 @@ public:
                             std::uint32_t step);
     void end_fault(std::uint32_t number) { faults_.erase(number); }
     // Ends the faults of a step, or of all steps, for some brokers, or for all if none is given.
-    void heal(std::vector<NodeId> const& brokers, std::optional<std::uint32_t> step);
+    bool heal(std::vector<NodeId> const& brokers, std::optional<std::uint32_t> step);
 
     // Operations that succeeded, and those that failed.
     struct Counters {

@@ -1,12 +1,13 @@
 #include "model/scenario/checks/check_labels.h"
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 
 #include <fmt/format.h>
 
 #include "model/base/text/spelling.h"
+#include "model/scenario/conditions/matching.h"
+#include "model/scenario/conditions/metric_table.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/properties/check_properties.h"
 
@@ -14,29 +15,11 @@ namespace odradek::kafka {
 
 namespace {
 
-std::vector<std::string_view> labels_of_metric(std::string_view metric)
-{
-    if (metric.starts_with("partition."))
-        return {"topic", "partition"};
-    if (metric.starts_with("tiered."))
-        return {"topic", "partition", "broker"};
-    if (metric.starts_with("directory."))
-        return {"topic", "partition", "broker", "directory"};
-    if (metric.starts_with("group."))
-        return {"group"};
-    if (metric.starts_with("share.") || metric.starts_with("consumer."))
-        return {"topic", "partition", "group", "workload", "client"};
-    if (metric == "brokers.alive" || metric == "quorum.voters")
-        return {};
-    return {"workload", "client"};
-}
-
 // Labels are compared as text, so "01" selects nothing.
 bool is_number_in(std::string const& text, std::int64_t first, std::int64_t count)
 {
-    std::int64_t number = -1;
-    std::from_chars(text.data(), text.data() + text.size(), number);
-    return std::to_string(number) == text && number >= first && number < first + count;
+    std::optional<std::int64_t> const number = canonical_number(text);
+    return number && *number >= first && *number < first + count;
 }
 
 class LabelChecker {
@@ -44,22 +27,18 @@ public:
     explicit LabelChecker(Decoder& decoder) : decoder_(decoder), scenario_(decoder.scenario())
     {
         for (Workload const& workload : scenario_.workloads)
-            if (auto const* const transform = std::get_if<TransformWorkload>(&workload.is))
-                groups_.insert(transform->group);
-            else if (auto const* const reader = std::get_if<ReaderWorkload>(&workload.is);
-                     reader != nullptr && (reader->group || reader->share))
-                groups_.insert(reader->group ? reader->group->group : reader->share->group);
+            if (std::string group = group_id_of(workload); !group.empty())
+                groups_.insert(std::move(group));
     }
 
     // Visits every bound and condition below the node.
     void visit(Node const& node)
     {
         Member const* const metric = node.member("metric");
-        if (metric != nullptr &&
-            std::ranges::count(known_metrics(), metric->value.text, &MetricWord::name) != 0)
+        if (metric != nullptr && find_metric(metric->value.text) != nullptr)
             check_metric_labels(metric->value.text, node);
         if (Member const* const where = node.member("where"))
-            check_event_fields(where->value, node.member("event"));
+            check_partition(where->value);
         for (Member const& member : node.members)
             visit(member.value);
         for (Node const& item : node.items)
@@ -68,7 +47,6 @@ public:
 
 private:
     void check_metric_labels(std::string const& metric, Node const& bound);
-    void check_event_fields(Node const& where, Member const* event);
     void check_applies(std::string const& metric, Member const& label);
     void check_name(Member const& label);
     void check_partition(Node const& labels);
@@ -107,33 +85,29 @@ void LabelChecker::check_metric_labels(std::string const& metric, Node const& bo
     }
 }
 
-// A misspelt name would make a property hold in every run. A `sometimes` is just never reached.
-void LabelChecker::check_event_fields(Node const& where, Member const* event)
-{
-    check_partition(where);
-    if (event == nullptr || !where.pointer.starts_with("/expect/never/"))
-        return;
-    // The `client` of these events is any process.
-    bool const is_of_process =
-        event->value.text.starts_with("Process") || event->value.text == "PowerLost";
-    for (Member const& field : where.members)
-        if (field.name != "client" || !is_of_process || field.value.text.ends_with("]"))
-            check_name(field);
-}
-
 void LabelChecker::check_applies(std::string const& metric, Member const& label)
 {
-    std::vector<std::string_view> const supported = labels_of_metric(metric);
+    MetricRow const& row = metric_row(metric);
     // An unsupported label is harmless if there is only one topic or group that it could select.
     bool const selects_all =
         (label.name == "topic" && scenario_.topics.size() == 1) ||
         (groups_.size() == 1 &&
          (label.name == "group" || (label.name == "workload" && metric.starts_with("group."))));
-    if (!selects_all && std::ranges::count(supported, label.name) == 0 &&
-        find_word(known_metric_labels(), label.name) != nullptr)
-        decoder_.later_error(label.value,
-                             fmt::format("{} cannot be restricted to a {}", metric, label.name),
-                             supported.empty() ? "remove it" : listed("its labels", supported));
+    if (selects_all || row.has_label(label.name) ||
+        find_word(known_metric_labels(), label.name) == nullptr)
+        return;
+    std::string const problem = fmt::format("{} cannot be restricted to a {}", metric, label.name);
+    std::string const remedy = row.labels.empty()
+                                   ? "remove it"
+                                   : listed("its labels", {row.labels.begin(), row.labels.end()});
+    // Stored files may have any label of a related metric.
+    std::string const family = metric.substr(0, metric.find('.') + 1);
+    if (std::ranges::any_of(metric_rows(), [&](MetricRow const& other) {
+            return other.name.starts_with(family) && other.has_label(label.name);
+        }))
+        decoder_.doubt(label.value, problem, remedy);
+    else
+        decoder_.later_error(label.value, problem, remedy);
 }
 
 void LabelChecker::check_name(Member const& label)

@@ -51,11 +51,12 @@ void Decoder::check_creation(Topic const& topic, Node const& at)
                                        : topic.assignment.size();
     Member const* const count = at.member("partitions");
     if (1 + topic.config.size() + partitions > topic_creation_record_limit)
-        later_error(count == nullptr ? at : count->value,
-                    fmt::format("Kafka cannot create a topic with {} partitions in one request",
-                                partitions),
-                    fmt::format("create at most {}, then use an \"add-partitions\" step",
-                                topic_creation_record_limit - 1 - topic.config.size()));
+        later_setup_error(
+            count == nullptr ? at : count->value,
+            fmt::format("Kafka cannot create a topic with {} partitions in one request",
+                        partitions),
+            fmt::format("create at most {}, then use an \"add-partitions\" step",
+                        topic_creation_record_limit - 1 - topic.config.size()));
 }
 
 void Decoder::check_collisions()
@@ -69,12 +70,13 @@ void Decoder::check_collisions()
         if (is_new)
             continue;
         Member const* const own = all == nullptr ? nullptr : all->value.member(topic.name);
-        later_error(own != nullptr   ? own->value
-                    : all != nullptr ? all->value
-                                     : root_,
-                    fmt::format("the topic names {} and {} collide, so Kafka rejects the second",
-                                known->second, topic.name),
-                    "rename one, because '.' and '_' are equivalent in Kafka's metric names");
+        later_setup_error(
+            own != nullptr   ? own->value
+            : all != nullptr ? all->value
+                             : root_,
+            fmt::format("the topic names {} and {} collide, so Kafka rejects the second",
+                        known->second, topic.name),
+            "rename one, because '.' and '_' are equivalent in Kafka's metric names");
     }
 }
 
@@ -91,7 +93,7 @@ void Decoder::check_groups()
             (reader == nullptr || !(reader->group || reader->share)))
             continue;
         Node const* const at = value_at(root_, workload.source.pointer + "/group");
-        later_error(
+        later_setup_error(
             at == nullptr ? root_ : *at,
             fmt::format("consumer groups cannot work: __consumer_offsets needs {} replicas, but "
                         "there {} only {} broker{}",
@@ -134,7 +136,7 @@ void Decoder::check_keys()
                      ->cleanup_policy.compacts)
                 continue;
             Node const* const at = value_at(root_, workload.source.pointer);
-            later_error(
+            later_setup_error(
                 at == nullptr ? root_ : *at,
                 fmt::format("topic {} is compacted and requires keys, but workload {} sends "
                             "records without keys",

@@ -1,5 +1,6 @@
 // Checks that were added after version 1 of the format was released. A file that was valid then
-// must still run, so for the clusters that it could describe they only warn.
+// must still run, so for the clusters that it could describe they only warn. If a part of the file
+// is then dropped or replaced, its runs are inconclusive.
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -79,6 +80,14 @@ Severity Decoder::severity_of_later_checks() const
 
 void Decoder::later_error(Node const& at, std::string message, std::string suggestion)
 {
+    if (severity_of_later_checks() == Severity::error)
+        error(at, std::move(message), std::move(suggestion));
+    else
+        doubt(at, std::move(message), std::move(suggestion));
+}
+
+void Decoder::later_setup_error(Node const& at, std::string message, std::string suggestion)
+{
     diagnostics_.add(severity_of_later_checks(), at.place, at.pointer, std::move(message),
                      std::move(suggestion));
 }
@@ -93,9 +102,9 @@ bool Decoder::tolerate(ConfigProblem& problem, std::string& value) const
     problem.severity = Severity::warning;
     problem.suggestion =
         substitute->empty()
-            ? "the key is ignored"
-            : fmt::format("Kafka rejects this value, but the simulation continues with {}",
-                          *substitute);
+            ? "the key is ignored, so remove it"
+            : fmt::format("Kafka rejects this value, but the simulation continues with {}{}",
+                          *substitute, *substitute == value ? "" : ", so write that instead");
     value = std::move(*substitute);
     return true;
 }

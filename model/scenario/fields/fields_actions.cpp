@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "model/base/text/spelling.h"
+#include "model/scenario/conditions/event_table.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/schema.h"
@@ -259,7 +260,7 @@ void check_action_target(Decoder& decoder, Node const& target, Action const& act
 bool awaits_external_request(Node const& condition)
 {
     for (Member const& member : condition.members)
-        if (member.name == "event" ? is_request_event(member.value.text)
+        if (member.name == "event" ? event_has(member.value.text, EventRow::of_request)
                                    : member.name != "not" && awaits_external_request(member.value))
             return true;
     return std::any_of(condition.items.begin(), condition.items.end(), awaits_external_request);

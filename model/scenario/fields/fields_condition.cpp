@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 
 #include "model/base/text/spelling.h"
+#include "model/scenario/conditions/event_table.h"
+#include "model/scenario/conditions/metric_table.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/selector.h"
 #include "model/scenario/shapes.h"
@@ -122,11 +124,12 @@ constexpr std::array metric_condition_fields{
 
 bool check_metric(Decoder& decoder, Fields& fields, MetricCondition& condition)
 {
-    if (condition.metric == "consume.latency") {
-        decoder.error(
-            fields.node(),
-            "consume.latency has no instantaneous value and cannot be used in a condition",
-            "set a bound on its percentiles in expect.metrics instead");
+    if (MetricRow const* const row = find_metric(condition.metric);
+        row != nullptr && row->has(MetricRow::for_bounds)) {
+        decoder.error(fields.node(),
+                      condition.metric +
+                          " has no instantaneous value and cannot be used in a condition",
+                      "set a bound on its percentiles in expect.metrics instead");
         return false;
     }
     return fields.is_sound("metric") && fields.is_sound("op") && fields.is_sound("value");
@@ -165,7 +168,7 @@ FieldType const condition{
     "#cond"};
 
 FieldType const metric{[](Decoder& decoder, Node const& node, FieldRow const&, void* into) {
-                           auto name = decoder.word(node, metric_words(), "metric");
+                           auto name = decoder.word(node, known_metrics(), "metric");
                            *static_cast<std::string*>(into) = name.value_or("");
                            return name.has_value();
                        },
@@ -183,25 +186,12 @@ FieldType const metric_labels{[](Decoder& decoder, Node const& node, FieldRow co
 
 }  // namespace types
 
-std::vector<Word> const& metric_words()
-{
-    static std::vector<Word> const words = [] {
-        std::vector<Word> all;
-        for (MetricWord const& known : known_metrics())
-            all.push_back({known.name, known.doc, known.simulated});
-        return all;
-    }();
-    return words;
-}
-
 bool read_quantity(Decoder& decoder, Node const& node, std::string_view metric, Quantity& into)
 {
-    auto const known =
-        std::find_if(known_metrics().begin(), known_metrics().end(),
-                     [&](MetricWord const& candidate) { return candidate.name == metric; });
-    if (known == known_metrics().end())
+    MetricRow const* const known = find_metric(metric);
+    if (known == nullptr)
         return false;  // Already reported.
-    if (known->is_duration) {
+    if (known->is_duration()) {
         auto const value = decoder.duration(node);
         into = {Quantity::Unit::duration, value.value_or(sim::Duration{}).ns};
         return value.has_value();

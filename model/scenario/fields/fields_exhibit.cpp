@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "model/base/text/spelling.h"
+#include "model/scenario/conditions/metric_table.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
@@ -225,7 +226,7 @@ void read_exhibit_check(Decoder& decoder, Node const& node, std::vector<std::str
         return std::find(names.begin(), names.end(), *name) != names.end();
     };
     Expect const& expect = decoder.scenario().expect;
-    if (find_word(metric_words(), *name) != nullptr) {
+    if (find_word(known_metrics(), *name) != nullptr) {
         if (std::none_of(expect.metrics.begin(), expect.metrics.end(),
                          [&](MetricBound const& bound) { return bound.metric == *name; }))
             decoder.error(node, fmt::format("{} has no bound", *name), "add one to expect.metrics");
@@ -414,7 +415,7 @@ std::vector<Word> const& known_judges()
         std::vector<Word> all = known_anomalies();
         all.insert(all.end(), known_invariants().begin(), known_invariants().end());
         all.insert(all.end(), known_final_states().begin(), known_final_states().end());
-        all.insert(all.end(), metric_words().begin(), metric_words().end());
+        all.insert(all.end(), known_metrics().begin(), known_metrics().end());
         return all;
     }();
     return words;

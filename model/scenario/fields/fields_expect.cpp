@@ -257,6 +257,9 @@ constexpr std::array sometimes_fields{
         .needed("for example, { \"event\": \"LeaderElected\" }"),
     field<&Sometimes::min>("min", "Minimum number of times that the condition must become true.")
         .from(1),
+    field<&Sometimes::optional>(
+        "optional", "If true, the condition is only counted, and no run has to reach it.")
+        .quiet(),
 };
 
 bool check_sometimes(Decoder& decoder, Fields& fields, Sometimes& sometimes)

@@ -19,8 +19,8 @@ void add_shared_keys(Decoder& decoder, Node const& node, Scope scope, ConfigMap 
 {
     for (auto const& [name, value] : shared)
         if (find_librdkafka_config_key(name, scope) == nullptr)
-            decoder.warning(node, fmt::format("librdkafka has no key {}, so it is ignored", name),
-                            R"(remove it from "config")");
+            decoder.doubt(node, fmt::format("librdkafka has no key {}, so it is ignored", name),
+                          R"(remove it from "config")");
         else if (auto const problem = set_librdkafka_key(config, scope, name, value))
             decoder.tell_config_problems(node, {*problem});
 }

@@ -291,8 +291,8 @@ bool check_security(Decoder& decoder, Fields& fields, SecuritySpec& security)
         if (name.starts_with("User:"))
             name.erase(0, name.find(':') + 1);
     if (security != SecuritySpec{} && !decoder.scenario().has_external_workload())
-        decoder.warning(fields.node(), "\"security\" has no effect on simulated clients",
-                        "use it with `odradek serve` or `odradek test`");
+        decoder.doubt(fields.node(), "\"security\" has no effect on simulated clients",
+                      "use it with `odradek serve` or `odradek test`");
     return true;
 }
 

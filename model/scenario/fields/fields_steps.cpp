@@ -100,6 +100,10 @@ constexpr std::array step_fields{
         "id", "Unique name by which other steps refer to this step, for example in `after`."),
     among<&Step::trigger>(trigger_shape),
     among<&Step::action>(action_shape),
+    field<&Step::optional>("optional",
+                           "If true, the step need not take effect. Otherwise a command is "
+                           "inconclusive unless the step takes effect in one of its runs.")
+        .quiet(),
 };
 
 bool check_step(Decoder& decoder, Fields& fields, Step& step)
@@ -213,6 +217,7 @@ constexpr std::array chaos_fields{
 
 bool check_chaos(Decoder& decoder, Fields& fields, Chaos& chaos)
 {
+    chaos.source = decoder.source_of(fields.node());
     Node const* const from = fields.get("from");
     Node const* const until = fields.get("until");
     if (until == nullptr)

@@ -266,15 +266,21 @@ ConfigMap Decoder::config(Node const& node, std::vector<Scope> const& scopes)
                 problem.suggestion = "ignored, because --lenient-config was given";
                 is_accepted = false;
             }
-            if (tolerate(problem, *value) && value->empty())
+            std::string const written = *value;
+            bool const is_replaced = tolerate(problem, *value) && *value != written;
+            if (is_replaced && value->empty())
                 is_accepted = false;
             if (problem.suggestion.starts_with("run.kafka is") &&
                 value_at(root_, "/run/kafka") == nullptr)
                 problem.suggestion += " by default, so select another version or remove the key";
             is_accepted = is_accepted && (problem.severity == Severity::warning);
-            diagnostics_.add(
-                problem.severity, problem.about_key ? member.place : member.value.place,
-                member.value.pointer, problem.message, problem.suggestion, problem.not_simulated);
+            Place const& place = problem.about_key ? member.place : member.value.place;
+            if (is_replaced)
+                diagnostics_.doubt(place, member.value.pointer, problem.message,
+                                   problem.suggestion);
+            else
+                diagnostics_.add(problem.severity, place, member.value.pointer, problem.message,
+                                 problem.suggestion, problem.not_simulated);
         }
         if (!is_accepted)
             continue;

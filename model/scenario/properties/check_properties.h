@@ -1,5 +1,4 @@
-// Rejects entries of `expect.never` with an ambiguous name, or with a value that no event can have.
-// Such a property would hold in every run.
+// Rejects entries of `expect.never` with an ambiguous name.
 #pragma once
 
 namespace odradek::kafka {

@@ -6,6 +6,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "model/scenario/conditions/event_table.h"
+#include "model/scenario/conditions/metric_table.h"
+
 namespace odradek::kafka {
 
 std::vector<Condition> const& condition_operands(Condition const& condition)
@@ -55,6 +58,13 @@ void remove_properties(Expect& expect, std::function<bool(Sometimes const&)> con
         std::erase_if(expect.allow_causes, names_it);
         std::erase_if(expect.require, names_it);
     }
+}
+
+bool is_about_leadership(Condition const* leaf)
+{
+    if (auto const* const event = std::get_if<EventCondition>(&leaf->is))
+        return event_has(event->event, EventRow::of_leadership);
+    return metric_row(std::get<MetricCondition>(leaf->is).metric).has(MetricRow::of_leadership);
 }
 
 bool compare_metric(std::int64_t value, MetricCondition const& comparison)

@@ -22,6 +22,9 @@ std::vector<std::pair<std::string, std::string>> condition_labels(Condition cons
 // Also removes the entries of `expect` that allow or require them.
 void remove_properties(Expect& expect, std::function<bool(Sometimes const&)> const& is_removed);
 
+// Whether an event or metric concerns only leaders and ISRs, so that no traffic changes it.
+bool is_about_leadership(Condition const* leaf);
+
 bool compare_metric(std::int64_t value, MetricCondition const& comparison);  // Ignores `holds`.
 bool uses_metric(Condition const& condition, std::string_view prefix);
 

@@ -294,7 +294,7 @@ void ClientObserver::check_end(check::ClusterEnd const& end, Names const& names,
     findings_.add_to(verdicts);
 }
 
-void ClientObserver::describe(ExternalResult& external, std::vector<Notice>& notices) const
+void ClientObserver::describe(ExternalResult& external, kafka::Findings& notices) const
 {
     findings_.add_to(notices);
     if (programs_) {
@@ -303,12 +303,12 @@ void ClientObserver::describe(ExternalResult& external, std::vector<Notice>& not
         programs_->progress.add_notices(notices);
     }
     if (std::uint64_t const count = transactions_.ambiguous_boundaries(); count != 0)
-        notices.push_back(
-            {"transactions-not-checked", "",
-             fmt::format("external producers continued in the same epoch before their EndTxn had "
-                         "succeeded (occurrences: {}); the records of those transactions were not "
-                         "checked for loss or isolation",
-                         count)});
+        notices.push_back(kafka::Finding::note(
+            "transactions-not-checked", "",
+            fmt::format("external producers continued in the same epoch before their EndTxn had "
+                        "succeeded (occurrences: {}); the records of those transactions were not "
+                        "checked for loss or isolation",
+                        count)));
     add_coverage_limits(external, notices,
                         programs_ ? ExternalKind::programs : ExternalKind::served_clients);
     if (has_share_consumers_)

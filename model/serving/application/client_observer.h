@@ -90,7 +90,7 @@ public:
     void check_end(check::ClusterEnd const& end, Names const& names,
                    check::Verdicts& verdicts) const;
     // Adds the results and notices of these checks.
-    void describe(ExternalResult& external, std::vector<Notice>& notices) const;
+    void describe(ExternalResult& external, kafka::Findings& notices) const;
     // Call after check_end(). Empty unless the run shows too little of its programs to pass.
     std::string inconclusive_reason() const;
 

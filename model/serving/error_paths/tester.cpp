@@ -199,10 +199,11 @@ void ErrorPathTester::note_idle_parts(TestedSystem const& system)
             idle.insert(idle.begin(), instance.name());
     notices_.clear();
     if (!idle.empty())
-        notices_.push_back({"inputs-not-spread", "",
-                            fmt::format("no input reached {} before the faults; vary the keys, or "
-                                        "add other inputs",
-                                        words::listed(idle, 4))});
+        notices_.push_back(kafka::Finding::note(
+            "inputs-not-spread", "",
+            fmt::format("no input reached {} before the faults; vary the keys, or "
+                        "add other inputs",
+                        words::listed(idle, 4))));
 }
 
 void ErrorPathTester::begin_table(TestedSystem const& system)
@@ -256,13 +257,12 @@ bool ErrorPathTester::has_too_many_rows()
     auto const last = std::ranges::max_element(cells_, {}, [&](ErrorPathCell const& cell) {
         return faults_.usage().at(key_of(cell)).order;
     });
-    notices_.push_back(
-        {.name = "programs-not-tested",
-         .what = fmt::format("the table of error paths has {} rows, and the limit is {}; the "
-                             "latest is `{}` of {}; if such names contain a value of the input, "
-                             "give all inputs the same one, or else test with random seeds",
-                             rows, max_rows, last->operation, last->program),
-         .untried = true});
+    notices_.push_back(kafka::Finding::doubt(
+        "programs-not-tested", "",
+        fmt::format("the table of error paths has {} rows, and the limit is {}; the "
+                    "latest is `{}` of {}; if such names contain a value of the input, "
+                    "give all inputs the same one, or else test with random seeds",
+                    rows, max_rows, last->operation, last->program)));
     std::erase_if(cells_, [](auto const& cell) { return cell.progress == CellProgress::waiting; });
     current_ = cells_.size();
     return true;

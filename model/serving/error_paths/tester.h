@@ -39,7 +39,7 @@ public:
     FaultPeriods with_own_faults(FaultPeriods periods) const;
     // In a run that does not test error paths, the cells say which ones its faults have met.
     std::vector<ErrorPathCell> cells() const;
-    std::vector<Notice> const& notices() const { return notices_; }
+    kafka::Findings const& notices() const { return notices_; }
     Findings const& findings() const { return findings_; }
 
 private:
@@ -127,7 +127,7 @@ private:
     sim::Duration longest_delay_{};  // Of late work.
     std::vector<std::pair<sim::Instant, sim::Instant>> earlier_faults_;  // Of repeated cells.
     Findings findings_;
-    std::vector<Notice> notices_;
+    kafka::Findings notices_;
 };
 
 }  // namespace odradek::kafka::serving

@@ -69,7 +69,7 @@ void Gateway::check_end(check::ClusterEnd const& end, Names const& names,
         observer_.check_end(end, names, verdicts);
 }
 
-void Gateway::describe(ExternalResult& external, std::vector<Notice>& notices) const
+void Gateway::describe(ExternalResult& external, kafka::Findings& notices) const
 {
     security_.describe(external, notices);
     observer_.describe(external, notices);

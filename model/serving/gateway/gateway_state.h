@@ -49,7 +49,7 @@ public:
     {
         return programs_ ? programs_->accounts(observer_, faults) : std::vector<check::Account>{};
     }
-    void describe(ExternalResult& external, std::vector<Notice>& notices) const override;
+    void describe(ExternalResult& external, kafka::Findings& notices) const override;
 
     std::shared_ptr<SecurityState const> const& security() const { return security_.state(); }
     SaslSession const* sasl_session(ConnectionId id) const;

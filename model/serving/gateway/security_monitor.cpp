@@ -108,13 +108,12 @@ void SecurityMonitor::change_acls(std::uint32_t number, Action const& action)
         if (grants == (found == state_->acls.end()))
             change.changed.emplace(acl, grants ? CreatedBy::scenario : found->second);
         else if (!grants && !is_in_use && ineffective_steps_.empty())
-            ineffective_steps_.push_back(
-                {"step-met-nobody", "",
-                 sim::one_line(fmt::format("the revoke-acl step found no ACL of {} for {}; it must "
-                                           "repeat an entry exactly",
-                                           acl.principal,
-                                           describe_access(acl.operation, acl.resource, acl.name))),
-                 true});
+            ineffective_steps_.push_back(kafka::Finding::doubt(
+                "step-met-nobody", "",
+                sim::one_line(fmt::format(
+                    "the revoke-acl step found no ACL of {} for {}; it must "
+                    "repeat an entry exactly",
+                    acl.principal, describe_access(acl.operation, acl.resource, acl.name)))));
     }
     set_acls(change.changed, grants);
     if (action.lasts)
@@ -253,16 +252,16 @@ void SecurityMonitor::check_end(check::Verdicts& verdicts) const
     logins_.finish(verdicts);
 }
 
-void SecurityMonitor::describe(ExternalResult& external, std::vector<Notice>& notices) const
+void SecurityMonitor::describe(ExternalResult& external, kafka::Findings& notices) const
 {
     notices.insert(notices.end(), ineffective_steps_.begin(), ineffective_steps_.end());
     std::string const ambiguous = logins_.ambiguous_failure();
     if (!ambiguous.empty())
-        notices.push_back({"tls-unconfirmed", "",
-                           "a connection ended while others were closing, so either a client shut "
-                           "down or it rejected the certificate: " +
-                               ambiguous,
-                           true});
+        notices.push_back(kafka::Finding::doubt(
+            "tls-unconfirmed", "",
+            "a connection ended while others were closing, so either a client shut "
+            "down or it rejected the certificate: " +
+                ambiguous));
     if (!ineffective_steps_.empty() || !ambiguous.empty())
         weigh(notices, *expect_);
     accesses_.add_notices(notices);

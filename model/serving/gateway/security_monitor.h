@@ -54,7 +54,7 @@ public:
     bool has_definite_failure() const { return logins_.has_definite_failure(); }
 
     void check_end(check::Verdicts& verdicts) const;
-    void describe(ExternalResult& external, std::vector<Notice>& notices) const;
+    void describe(ExternalResult& external, kafka::Findings& notices) const;
 
 private:
     using StateChange = std::function<void(SecurityState&)>;
@@ -90,7 +90,7 @@ private:
     std::uint64_t failures_{0};
     AccessLog accesses_;
     Findings findings_;
-    std::vector<Notice> ineffective_steps_;
+    kafka::Findings ineffective_steps_;
     std::vector<std::string> warnings_;
 };
 

@@ -54,7 +54,7 @@ static void add_invariant_limits(std::vector<CoverageLimit>& limits, ExternalKin
         "the client's copy of the session is not visible, so only withheld updates are detected");
 }
 
-void add_coverage_limits(ExternalResult& external, std::vector<Notice>& notices, ExternalKind kind)
+void add_coverage_limits(ExternalResult& external, kafka::Findings& notices, ExternalKind kind)
 {
     std::vector<CoverageLimit>& limits = external.limits;
     add_invariant_limits(limits, kind);
@@ -69,27 +69,28 @@ void add_coverage_limits(ExternalResult& external, std::vector<Notice>& notices,
     for (char const* state : {"lag-zero", "groups-stable"})
         limits.push_back(
             {state, "final", "external clients are disconnected when the settle phase begins"});
-    notices.push_back(
-        {"not-checked", "",
-         kind == ExternalKind::programs
-             ? "not checked for programs: classic group ownership, offset expiry, fencing error "
-               "codes and quotas; processing, order and duplicates without idempotence are checked "
-               "only by application.flows or --check"
-             : "not checked for external clients: processing, poll and send order, "
-               "duplicates without idempotence, classic group ownership, group progress, offset "
-               "expiry, fencing error codes and quotas"});
+    notices.push_back(kafka::Finding::note(
+        "not-checked", "",
+        kind == ExternalKind::programs
+            ? "not checked for programs: classic group ownership, offset expiry, fencing error "
+              "codes and quotas; processing, order and duplicates without idempotence are checked "
+              "only by application.flows or --check"
+            : "not checked for external clients: processing, poll and send order, "
+              "duplicates without idempotence, classic group ownership, group progress, offset "
+              "expiry, fencing error codes and quotas"));
 }
 
-void add_share_coverage_limits(ExternalResult& external, std::vector<Notice>& notices)
+void add_share_coverage_limits(ExternalResult& external, kafka::Findings& notices)
 {
     for (LawId const invariant :
          {law("share-group-drains"), law("share-acknowledgement-completes")})
         external.limits.push_back({std::string{laws[invariant.value].name}, "invariant",
                                    "requests do not show polls or callbacks, and external members "
                                    "are disconnected when the settle phase begins"});
-    notices.push_back({"share-groups-not-checked", "",
-                       "not checked for external share consumers: that the group finishes its "
-                       "records, and that a record was processed before it was acknowledged"});
+    notices.push_back(kafka::Finding::note(
+        "share-groups-not-checked", "",
+        "not checked for external share consumers: that the group finishes its "
+        "records, and that a record was processed before it was acknowledged"));
 }
 
 }  // namespace odradek::kafka::serving

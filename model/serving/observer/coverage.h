@@ -12,8 +12,8 @@ namespace odradek::kafka::serving {
 enum class ExternalKind : std::uint8_t { served_clients, programs };
 
 // Adds the list to the result, and a notice that summarizes it.
-void add_coverage_limits(ExternalResult& external, std::vector<Notice>& notices, ExternalKind kind);
+void add_coverage_limits(ExternalResult& external, kafka::Findings& notices, ExternalKind kind);
 // Adds the further limits of a run in which an external client has used a share group.
-void add_share_coverage_limits(ExternalResult& external, std::vector<Notice>& notices);
+void add_share_coverage_limits(ExternalResult& external, kafka::Findings& notices);
 
 }  // namespace odradek::kafka::serving

@@ -37,13 +37,14 @@ void Findings::add_to(check::Verdicts& all) const
         all.violated(id_of(violation.name), violation);
 }
 
-void Findings::add_to(std::vector<Notice>& all) const
+void Findings::add_to(kafka::Findings& all) const
 {
     for (auto const& [key, repeated] : notices_)
-        all.push_back({key.first, key.second,
-                       repeated.count == 1 ? repeated.first
-                                           : fmt::format("{} (first of {} occurrences)",
-                                                         repeated.first, repeated.count)});
+        all.push_back(kafka::Finding::note(
+            key.first, key.second,
+            repeated.count == 1
+                ? repeated.first
+                : fmt::format("{} (first of {} occurrences)", repeated.first, repeated.count)));
 }
 
 }  // namespace odradek::kafka::serving

@@ -19,7 +19,7 @@ public:
 
     std::uint64_t count() const;  // All occurrences of notices and violations.
     void add_to(check::Verdicts& all) const;
-    void add_to(std::vector<Notice>& all) const;
+    void add_to(kafka::Findings& all) const;
 
     check::Verdicts verdicts;
 

@@ -293,14 +293,14 @@ void HttpCaller::end_call(ProgramContext const& context, OpenCall& open)
     calls_.erase(calls_.find(call.number));
 }
 
-void HttpCaller::add_notices(std::vector<Notice>& notices) const
+void HttpCaller::add_notices(kafka::Findings& notices) const
 {
     if (check::OutcomeCounts const counts = history_.counts();
         counts.failed() != 0 && (counts.succeeded() != 0 || has_client_error_))
-        notices.push_back(
-            {"http-calls-failed", name_,
-             fmt::format("{} of the {} calls of {} got no 2xx response; for example, {}",
-                         counts.failed(), counts.total(), name_, first_failure_)});
+        notices.push_back(kafka::Finding::note(
+            "http-calls-failed", name_,
+            fmt::format("{} of the {} calls of {} got no 2xx response; for example, {}",
+                        counts.failed(), counts.total(), name_, first_failure_)));
 }
 
 std::string HttpCaller::failure_text() const

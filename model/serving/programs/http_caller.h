@@ -46,7 +46,7 @@ public:
     bool was_served_by(std::string const& instance, sim::Instant since) const;
     InputHistory const& history() const { return history_; }
     std::string failure_text() const;  // Says why no call has succeeded.
-    void add_notices(std::vector<Notice>& notices) const;
+    void add_notices(kafka::Findings& notices) const;
 
 private:
     struct OpenCall {

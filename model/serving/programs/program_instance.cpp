@@ -346,15 +346,13 @@ MessageParts ProgramInstance::describe_failure(ProgramContext const& context,
                             context.now());
 }
 
-void ProgramInstance::add_notices(std::vector<Notice>& notices) const
+void ProgramInstance::add_notices(kafka::Findings& notices) const
 {
     if (!final_exit_.title.empty()) {
         MessageParts parts = with_title_prefix(name_ + " ", final_exit_);
         parts.title += " and stayed down; only onFailure \"always-restart\" would restart it";
-        notices.insert(notices.begin(), {.name = "program-exited",
-                                         .about = name_,
-                                         .what = joined_message(parts),
-                                         .parts = parts});
+        notices.insert(notices.begin(),
+                       kafka::Finding::note("program-exited", name_, joined_message(parts), parts));
     }
     if (tolerated_failures_ != 0) {
         MessageParts const parts = with_title_prefix(
@@ -364,17 +362,16 @@ void ProgramInstance::add_notices(std::vector<Notice>& notices) const
                             ? ", which its onFailure allows"
                             : " while starting during an injected outage, and was restarted"),
             first_failure_);
-        notices.push_back({.name = "program-restarted",
-                           .about = name_,
-                           .what = joined_message(parts),
-                           .parts = parts});
+        notices.push_back(
+            kafka::Finding::note("program-restarted", name_, joined_message(parts), parts));
     }
     if (stop_timeouts_ != 0)
-        notices.push_back({"program-stop-timeout", name_,
-                           fmt::format("{} was killed {} because it did not exit within {} of "
-                                       "SIGTERM; handle the signal, or raise stopTimeout",
-                                       name_, occurrence_count_text(stop_timeouts_),
-                                       to_string(workload_->stop_timeout))});
+        notices.push_back(kafka::Finding::note(
+            "program-stop-timeout", name_,
+            fmt::format("{} was killed {} because it did not exit within {} of "
+                        "SIGTERM; handle the signal, or raise stopTimeout",
+                        name_, occurrence_count_text(stop_timeouts_),
+                        to_string(workload_->stop_timeout))));
 }
 
 }  // namespace odradek::kafka::serving

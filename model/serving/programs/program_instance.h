@@ -62,7 +62,7 @@ public:
     bool has_finished() const { return retired_ && state_ == State::down; }
     // Empty unless the instance was failing at every start when it was finally stopped.
     MessageParts const& crash_loop() const { return crash_loop_; }
-    void add_notices(std::vector<Notice>& notices) const;
+    void add_notices(kafka::Findings& notices) const;
     // An aimed fault has provoked the last failure, so any later start can end a crash loop.
     void excuse_last_failure() { last_uptime_ = {}; }
 

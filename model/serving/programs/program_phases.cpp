@@ -442,7 +442,7 @@ std::string ProgramPhases::describe_unsuccessful_caller() const
 }
 
 void ProgramPhases::describe(ClientObserver const& observer, ExternalResult& external,
-                             std::vector<Notice>& notices) const
+                             kafka::Findings& notices) const
 {
     external.programs_finished = finished_at_;
     external.usage.ports = ports_;
@@ -460,9 +460,10 @@ void ProgramPhases::describe(ClientObserver const& observer, ExternalResult& ext
     if (failed_) {
         // Steps and simulated workloads that did not get their turn are consequences of the
         // failure.
-        std::erase_if(notices, [](Notice const& notice) {
+        std::erase_if(notices, [](kafka::Finding const& notice) {
             return notice.name == "step-unfinished" || notice.name == "step-never-came" ||
-                   notice.name == "step-met-nobody" || notice.name.starts_with("nothing-");
+                   notice.kind == FindingKind::unreached || notice.name == "step-met-nobody" ||
+                   notice.name.starts_with("nothing-");
         });
         return;
     }
@@ -480,12 +481,11 @@ void ProgramPhases::describe(ClientObserver const& observer, ExternalResult& ext
     if (reason.empty())
         reason = recovery_.describe(assessments_, notices);
     if (error_paths_.has_shown_recovery())
-        std::erase_if(notices, [](Notice const& one) { return one.name == "recovery-not-tested"; });
+        std::erase_if(notices,
+                      [](kafka::Finding const& one) { return one.name == "recovery-not-tested"; });
     if (!reason.empty())
-        notices.insert(notices.begin(), {.name = "programs-not-tested",
-                                         .what = std::move(reason),
-                                         .untried = true,
-                                         .parts = std::move(parts)});
+        notices.insert(notices.begin(), kafka::Finding::doubt("programs-not-tested", "",
+                                                              std::move(reason), std::move(parts)));
 }
 
 }  // namespace odradek::kafka::serving

@@ -50,7 +50,7 @@ public:
                                          FaultPeriods const& faults) const;
     // Adds the programs' results and notices, including the reason why the run is inconclusive.
     void describe(ClientObserver const& observer, ExternalResult& external,
-                  std::vector<Notice>& notices) const;
+                  kafka::Findings& notices) const;
 
 private:
     enum class Phase : std::uint8_t { faults, drain, stop, finished };

@@ -185,7 +185,7 @@ void RecoveryRounds::begin_round(ProgramContext const& context, Instances const&
 }
 
 std::string RecoveryRounds::describe(std::vector<InputAssessment> const& assessments,
-                                     std::vector<Notice>& notices) const
+                                     kafka::Findings& notices) const
 {
     constexpr char const* remedy =
         "that needs an HTTP workload or a producer without \"records\", "
@@ -214,17 +214,18 @@ std::string RecoveryRounds::describe(std::vector<InputAssessment> const& assessm
             if (assessment.account.kind == check::Account::Kind::caller)
                 reason = std::move(text);
             else
-                notices.push_back({"recovery-not-tested", name, std::move(text)});
+                notices.push_back(
+                    kafka::Finding::note("recovery-not-tested", name, std::move(text)));
         }
         if (assessment.ends_in_doubt)
             reason = fmt::format("the last inputs of \"{}\" failed, and too few followed the "
                                  "faults to test its recovery; {}",
                                  name, remedy);
         else if (!assessment.has_recovery_inputs && !has_failure)
-            notices.push_back(
-                {"recovery-not-tested", name,
-                 fmt::format("no input tested whether \"{}\" works after the faults; {}", name,
-                             remedy)});
+            notices.push_back(kafka::Finding::note(
+                "recovery-not-tested", name,
+                fmt::format("no input tested whether \"{}\" works after the faults; {}", name,
+                            remedy)));
     }
     return reason;
 }

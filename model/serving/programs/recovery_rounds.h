@@ -28,7 +28,7 @@ public:
     // Adds notices for the recoveries that were not tested. Returns a reason if the run is
     // inconclusive.
     std::string describe(std::vector<InputAssessment> const& assessments,
-                         std::vector<Notice>& notices) const;
+                         kafka::Findings& notices) const;
     bool is_active() const { return is_active_; }
     InputAssessment assess(InputHistory const& history, FaultPeriods const& faults) const
     {

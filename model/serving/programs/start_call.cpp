@@ -32,10 +32,11 @@ void StartCall::advance(ProgramContext const& context, RecoveryRounds::Instances
         }
 }
 
-void StartCall::add_notices(std::vector<Notice>& notices) const
+void StartCall::add_notices(kafka::Findings& notices) const
 {
     if (!caller_.has_succeeded())
-        notices.push_back({"http-calls-failed", caller_.history().name, caller_.failure_text()});
+        notices.push_back(kafka::Finding::note("http-calls-failed", caller_.history().name,
+                                               caller_.failure_text()));
 }
 
 }  // namespace odradek::kafka::serving

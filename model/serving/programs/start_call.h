@@ -20,7 +20,7 @@ public:
     {
         caller_.on_stream_output(context, output);
     }
-    void add_notices(std::vector<Notice>& notices) const;
+    void add_notices(kafka::Findings& notices) const;
 
 private:
     bool has_reached(ProgramInstance const& instance) const;

@@ -94,7 +94,7 @@ bool RegistryServer::respond(Connection& connection, std::string& responses)
     return false;
 }
 
-void RegistryServer::add_notices(std::vector<Notice>& notices) const
+void RegistryServer::add_notices(kafka::Findings& notices) const
 {
     std::size_t count = 0;
     std::string first;
@@ -102,19 +102,18 @@ void RegistryServer::add_notices(std::vector<Notice>& notices) const
         if (versions.size() > 1 && count++ == 0)
             first = printable_line(subject, 200);
     if (count != 0)
-        notices.push_back(
-            {"schema-compatibility-not-checked", first,
-             fmt::format("the subject {}{} several versions; the built-in registry does not check "
-                         "their compatibility, and a real one might refuse them",
-                         first,
-                         count == 1 ? " has" : fmt::format(" and {} more have", count - 1))});
+        notices.push_back(kafka::Finding::note(
+            "schema-compatibility-not-checked", first,
+            fmt::format("the subject {}{} several versions; the built-in registry does not check "
+                        "their compatibility, and a real one might refuse them",
+                        first, count == 1 ? " has" : fmt::format(" and {} more have", count - 1))));
     for (auto const& [subject, level] : registry_.levels())
         if (level != "NONE" && count++ == 0)
-            notices.push_back(
-                {"schema-compatibility-not-checked", printable_line(subject, 200),
-                 fmt::format("a client set the compatibility level {}, but the built-in "
-                             "registry does not check compatibility",
-                             level)});
+            notices.push_back(kafka::Finding::note(
+                "schema-compatibility-not-checked", printable_line(subject, 200),
+                fmt::format("a client set the compatibility level {}, but the built-in "
+                            "registry does not check compatibility",
+                            level)));
 }
 
 }  // namespace odradek::kafka::serving

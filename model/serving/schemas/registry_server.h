@@ -23,7 +23,7 @@ public:
     bool on_stream_output(ExternalGateway::World const& world, StreamNetwork& streams,
                           ExternalOutput const& output);
     SchemaRegistry const& registry() const { return registry_; }
-    void add_notices(std::vector<Notice>& notices) const;
+    void add_notices(kafka::Findings& notices) const;
 
 private:
     struct Connection {

@@ -34,25 +34,27 @@ std::string AccessLog::record(std::string const& principal, AccessCheck const& c
                check.decision == AclDecision::denied ? "denies" : "allows", principal, access));
 }
 
-void AccessLog::add_notices(std::vector<Notice>& notices) const
+void AccessLog::add_notices(kafka::Findings& notices) const
 {
     for (auto const& [acl, denial] : denials_)
-        notices.push_back({"access-denied",
-                           sim::one_line(acl.principal + " " +
-                                         describe_access(acl.operation, acl.resource, acl.name)),
-                           denial.count == 1
-                               ? denial.message
-                               : fmt::format("{} ({} times)", denial.message, denial.count)});
+        notices.push_back(kafka::Finding::note(
+            "access-denied",
+            sim::one_line(acl.principal + " " +
+                          describe_access(acl.operation, acl.resource, acl.name)),
+            denial.count == 1 ? denial.message
+                              : fmt::format("{} ({} times)", denial.message, denial.count)));
     if (unlisted_denials_ != 0)
-        notices.push_back({"access-denied", "",
-                           fmt::format("{} further denials are not listed; --print-acls lists the "
-                                       "ACLs that the clients needed",
-                                       unlisted_denials_)});
+        notices.push_back(kafka::Finding::note(
+            "access-denied", "",
+            fmt::format("{} further denials are not listed; --print-acls lists the "
+                        "ACLs that the clients needed",
+                        unlisted_denials_)));
     if (is_incomplete_)
-        notices.push_back({"acls-not-listed", "",
-                           fmt::format("the clients needed more than {} ACLs, so no list of them "
-                                       "is complete; use prefixed ACLs",
-                                       SecurityState::max_acls)});
+        notices.push_back(kafka::Finding::note(
+            "acls-not-listed", "",
+            fmt::format("the clients needed more than {} ACLs, so no list of them "
+                        "is complete; use prefixed ACLs",
+                        SecurityState::max_acls)));
 }
 
 std::set<std::vector<std::string>> AccessLog::required_acls() const

@@ -18,7 +18,7 @@ public:
     // `request` is a phrase such as "Produce of app[0]".
     std::string record(std::string const& principal, AccessCheck const& check,
                        std::string const& request, sim::Instant now);
-    void add_notices(std::vector<Notice>& notices) const;
+    void add_notices(kafka::Findings& notices) const;
     // The ACLs that the attempted operations need, except those that another ACL implies.
     std::set<std::vector<std::string>> required_acls() const;
 

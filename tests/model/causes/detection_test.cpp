@@ -20,9 +20,9 @@ TEST_CASE("an unreached final state has a case for each partition or group that 
     TopicPartition const second{TopicId{1}, 1};
     RunResult result;
     result.partitions = {{"orders-0", {{TopicId{1}, 0}}}, {"orders-1", {second}}};
-    result.expectations = {
-        {.name = "isr-full"},
-        {.name = "lag-zero", .held = false, .shortfalls = {{"orders-1", ""}, {"", "billing"}}}};
+    result.findings = {Finding::expectation(Finding::Source::final_state, "isr-full", true, ""),
+                       Finding::expectation(Finding::Source::final_state, "lag-zero", false, "")};
+    result.findings.back().shortfalls = {{"orders-1", ""}, {"", "billing"}};
     record_hit("here", {second});
     record_hit("elsewhere", {TopicPartition{TopicId{1}, 0}});
     record_hit("provisional", {.partition = second, .is_provisional = true});

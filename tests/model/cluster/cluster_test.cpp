@@ -63,7 +63,7 @@ TEST_CASE("who listens changes nothing, who judges neither")
             .finish();
     CHECK(watched.digest == plain);
     REQUIRE(find_expectation(watched, "long a full ISR") != nullptr);
-    CHECK(find_expectation(watched, "long a full ISR")->held);
+    CHECK(find_expectation(watched, "long a full ISR")->is_met());
 }
 
 TEST_CASE("a run may be taken in any steps")

@@ -4,7 +4,6 @@
 #include <optional>
 #include <string>
 
-#include "model/base/catalog/vocabulary.h"
 #include "model/base/observations/any.h"
 #include "model/cluster/steps/conditions.h"
 
@@ -17,14 +16,9 @@ Condition event(std::string name, Labels where = {}, std::int64_t count = 1)
     return {EventCondition{std::move(name), std::move(where), count}};
 }
 
-PartitionChanged election(std::int32_t leader, bool unclean = false)
+LeaderElected election(std::int32_t leader, bool unclean = false)
 {
-    PartitionChanged change;
-    change.partition = {TopicId{1}, 0};
-    change.leader = BrokerId{leader};
-    change.leader_changed = true;
-    change.unclean = unclean;
-    return change;
+    return {{TopicId{1}, 0}, BrokerId{leader}, Epoch{1}, unclean};
 }
 
 Names names()
@@ -47,24 +41,12 @@ bool counts(Condition const& condition, Observation const& fact)
 
 }  // namespace
 
-TEST_CASE("every simulated event and every event field is valid in a condition")
-{
-    Labels where;
-    for (Word const& field : known_event_fields())
-        where.emplace(field.name, "7");
-    for (Word const& word : known_events())
-        if (word.simulated)
-            CHECK_NOTHROW(Occurrence(EventCondition{std::string{word.name}, where}));
-}
-
 TEST_CASE("an event condition matches by name and by its `where` fields")
 {
     CHECK(counts(event("LeaderElected"), election(2)));
     CHECK(counts(event("LeaderElected"), election(2, true)));
     CHECK(counts(event("UncleanLeaderElected"), election(2, true)));
     CHECK_FALSE(counts(event("UncleanLeaderElected"), election(2)));
-    CHECK(counts(event("LeaderResigned"), election(-1)));
-    CHECK_FALSE(counts(event("LeaderElected"), election(-1)));
     CHECK_FALSE(counts(event("IsrShrunk"), election(2)));
 
     CHECK(counts(event("LeaderElected", {{"topic", "orders"}, {"leader", "2"}}), election(2)));
@@ -86,7 +68,6 @@ TEST_CASE("a fenced transaction has an unknown outcome, even if the producer rep
     TransactionEnded fenced;
     fenced.outcome = TransactionOutcome::aborted;
     fenced.error = Error::producer_fenced;
-    CHECK(counts(event("ProducerFenced"), fenced));
     CHECK(counts(event("TransactionUnknown"), fenced));
     CHECK_FALSE(counts(event("TransactionAborted"), fenced));
 }
@@ -104,14 +85,33 @@ TEST_CASE("a condition with a count of 2 becomes true at every second event")
     CHECK(came_true == ". ! . ! . ");
 }
 
+TEST_CASE("events at one instant each make a condition true")
+{
+    Condition const twice = event("LeaderElected", {}, 2);
+    ConditionState state(twice);
+    for (int i = 0; i < 5; ++i)
+        state.see(election(1), names());
+    CHECK(state.times_became_true({}, no_metric) == 2);
+    state.see(election(1), names());
+    CHECK(state.times_became_true({}, no_metric) == 1);
+}
+
+TEST_CASE("the topic and the partition must match the same entry of a list")
+{
+    PartitionsLost const lost{0, "billing", {{TopicId{1}, 0}, {TopicId{2}, 1}}};
+    CHECK(counts(event("PartitionsLost", {{"topic", "orders"}, {"partition", "0"}}), lost));
+    CHECK(counts(event("PartitionsLost", {{"partition", "1"}}), lost));
+    CHECK_FALSE(counts(event("PartitionsLost", {{"topic", "orders"}, {"partition", "1"}}), lost));
+}
+
 TEST_CASE("a condition can match a process crash")
 {
     Condition const condition = event("ProcessCrashed", {{"broker", "2"}});
     ConditionState state(condition);
-    state.see({WorldEvent::Kind::process_started, "broker-2", BrokerId{2}});
-    state.see({WorldEvent::Kind::process_crashed, "broker-3", BrokerId{3}});
+    state.see(WorldEvent{WorldEvent::Kind::process_started, "broker-2", BrokerId{2}}, names());
+    state.see(WorldEvent{WorldEvent::Kind::process_crashed, "broker-3", BrokerId{3}}, names());
     CHECK_FALSE(state.became_true({}, no_metric));
-    state.see({WorldEvent::Kind::process_crashed, "broker-2", BrokerId{2}});
+    state.see(WorldEvent{WorldEvent::Kind::process_crashed, "broker-2", BrokerId{2}}, names());
     CHECK(state.became_true({}, no_metric));
 }
 
@@ -129,6 +129,7 @@ TEST_CASE("a copy of a condition counts events independently")
 TEST_CASE("a metric makes its condition true when it has been so for long enough, without a break")
 {
     MetricCondition isr;
+    isr.metric = "partition.log-end";
     isr.op = Comparison::less;
     isr.value = {Quantity::Unit::count, 3};
     isr.holds = sim::Duration{10};

@@ -51,9 +51,9 @@ TEST_CASE(
             cluster.run_until(59);
             CHECK(read_by(cluster) > before + 3'000);
             RunResult const result = cluster.finish();
-            ExpectationResult const* const lag = find_expectation(result, "lag-zero");
+            Finding const* const lag = find_expectation(result, "lag-zero");
             REQUIRE(lag != nullptr);
-            CHECK(lag->held);
+            CHECK(lag->is_met());
         }
 }
 

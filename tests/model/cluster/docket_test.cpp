@@ -22,11 +22,11 @@ std::vector<std::string> data_loss_settings()
             "/run/duration=30s", "/run/settle=10s"};
 }
 
-std::vector<std::string> texts_of(std::vector<Violation> const& violations)
+std::vector<std::string> texts_of(auto const& violations)
 {
     std::vector<std::string> texts;
     texts.reserve(violations.size());
-    for (Violation const& violation : violations)
+    for (auto const& violation : violations)
         texts.push_back(violation.name + ": " + violation.what);
     return texts;
 }
@@ -50,10 +50,11 @@ TEST_CASE("checker results are the same if queried after each event, at the end,
     ModelCluster copy = left_alone;
 
     kafka::RunResult const expected = asked.finish();
-    REQUIRE_FALSE(expected.violations.empty());
+    REQUIRE_FALSE(kafka::test::violations_of(expected).empty());
     for (ModelCluster* const other : {&left_alone, &copy}) {
         kafka::RunResult const result = other->finish();
-        CHECK(texts_of(result.violations) == texts_of(expected.violations));
+        CHECK(texts_of(kafka::test::violations_of(result)) ==
+              texts_of(kafka::test::violations_of(expected)));
         REQUIRE(result.properties.size() == expected.properties.size());
         for (std::size_t law = 0; law < result.properties.size(); ++law)
             CHECK(result.properties[law].exercised == expected.properties[law].exercised);

@@ -16,11 +16,11 @@ RunResult run(std::vector<std::string> const& set, std::uint64_t seed = 7)
     return cluster.finish();
 }
 
-ExpectationResult measured(std::string const& bound)
+Finding measured(std::string const& bound)
 {
     RunResult const result = run({"/expect/metrics=[" + bound + "]"});
-    for (ExpectationResult const& each : result.expectations)
-        if (each.kind == ExpectationResult::Kind::metric)
+    for (Finding const& each : expectations_of(result))
+        if (each.source == Finding::Source::bound)
             return each;
     return {};
 }
@@ -40,11 +40,11 @@ std::string power_losses(std::string const& budget,
 
 TEST_CASE("a metric bound with a window counts what happened in it")
 {
-    ExpectationResult const result = measured(
+    Finding const result = measured(
         R"({ "metric": "produce.records.acked", "window": ["20s", "30s"],
              "total": { "min": 900, "max": 1100 } })");
-    CAPTURE(result.detail);
-    CHECK(result.held);
+    CAPTURE(result.what);
+    CHECK(result.is_met());
     CHECK(result.name == "produce.records.acked total >= 900 <= 1100 from 20 s to 30 s");
 }
 
@@ -55,9 +55,9 @@ TEST_CASE("a metric bound with a window has seen all that went up and down in it
             run({R"(/timeline=[{ "at": "20s", "do": "crash", "target": "broker:3", "for": "5s" }])",
                  R"(/expect/metrics=[{ "metric": "partition.isr", "window": )" + window +
                      R"(, "min": { "min": 3 } }])"});
-        for (ExpectationResult const& each : result.expectations)
-            if (each.kind == ExpectationResult::Kind::metric)
-                return each.held;
+        for (Finding const& each : expectations_of(result))
+            if (each.source == Finding::Source::bound)
+                return each.is_met();
         return false;
     };
     CHECK(isr(R"(["10s", "19s"])"));
@@ -76,10 +76,10 @@ TEST_CASE("transaction.open.time: what its application has left is open until it
                  "/timeline=[" + timeline + "]",
                  R"(/expect/metrics=[{ "metric": "transaction.open.time", "workload": "clerk", )" +
                      bound + " }]"});
-        for (ExpectationResult const& each : result.expectations)
-            if (each.kind == ExpectationResult::Kind::metric) {
-                CAPTURE(each.detail);
-                return each.held;
+        for (Finding const& each : expectations_of(result))
+            if (each.source == Finding::Source::bound) {
+                CAPTURE(each.what);
+                return each.is_met();
             }
         return false;
     };
@@ -96,11 +96,11 @@ TEST_CASE("an end state with nothing to look at is reached, and says that it mea
 {
     RunResult const result =
         run({R"(/workloads={})", R"(/expect={ "final": ["lag-zero", "isr-full"] })"});
-    ExpectationResult const* lag = find_expectation(result, "lag-zero");
+    Finding const* lag = find_expectation(result, "lag-zero");
     REQUIRE(lag != nullptr);
-    CHECK(lag->held);
-    CHECK(lag->vacuous);
-    CHECK_FALSE(find_expectation(result, "isr-full")->vacuous);
+    CHECK(lag->is_met());
+    CHECK(lag->is_vacuous);
+    CHECK_FALSE(find_expectation(result, "isr-full")->is_vacuous);
 }
 
 TEST_CASE("keepInSync: power losses leave every partition a replica that has all it had")
@@ -108,12 +108,13 @@ TEST_CASE("keepInSync: power losses leave every partition a replica that has all
     int lost_without = 0;
     for (std::uint64_t seed = 1; seed <= 5; ++seed) {
         CAPTURE(seed);
-        lost_without += run({power_losses(R"("brokersDown": 1)")}, seed).violations.empty() ? 0 : 1;
+        lost_without +=
+            violations_of(run({power_losses(R"("brokersDown": 1)")}, seed)).empty() ? 0 : 1;
         // This Kafka bug damages the epoch cache of a restarted leader, with any budget.
         RunResult const kept = run({power_losses(R"("brokersDown": 1, "keepInSync": 1)"),
                                     "/protocol/leadership-awaits-registration=on"},
                                    seed);
-        CHECK(kept.violations.empty());
+        CHECK(violations_of(kept).empty());
         CHECK(kept.power_losses > 0);
         CHECK(kept.faults_skipped > 0);
     }

@@ -21,7 +21,7 @@ std::string run_summary(std::vector<std::string> const& set, bool expects_spill)
     kafka::RunResult const result = cluster.finish();
     REQUIRE((cluster.is.state().replicas.back().batches.put_away() != 0) == expects_spill);
     std::string text = result.digest + cluster.story();
-    for (kafka::check::Violation const& violation : result.violations)
+    for (kafka::Finding const& violation : kafka::test::violations_of(result))
         text += fmt::format("{} {} {}\n", violation.what, violation.count,
                             sim::print(violation.because));
     for (sim::Property const& law : result.properties)

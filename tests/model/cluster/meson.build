@@ -4,6 +4,7 @@ test_sources += files(
   'chaos_test.cpp',
   'cluster_test.cpp',
   'conditions_test.cpp',
+  'derived_events_test.cpp',
   'consumers_test.cpp',
   'docket_test.cpp',
   'expectation_test.cpp',

@@ -172,9 +172,9 @@ TEST_CASE("a rollback of a finalized migration is rejected with a notice")
         { "at": "180s", "do": "migrate", "with": { "step": "back" } })");
     RunResult const result = cluster.finish();
     CHECK(cluster.is.image().zk_migration() == ZkMigrationState::post_migration);
-    REQUIRE(result.notices.size() == 1);
-    CHECK(result.notices.front().name == "step-refused");
-    CHECK(result.notices.front().what.find("cannot be rolled back") != std::string::npos);
+    REQUIRE(notices_in(result).size() == 1);
+    CHECK(notices_in(result).front().name == "step-refused");
+    CHECK(notices_in(result).front().what.find("cannot be rolled back") != std::string::npos);
 }
 
 }  // namespace odradek::kafka::test

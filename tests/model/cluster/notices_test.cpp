@@ -7,7 +7,6 @@
 #include <string_view>
 #include <vector>
 
-#include "model/cluster/findings/notice_views.h"
 #include "tests/support/model_cluster.h"
 
 namespace odradek::kafka::test {
@@ -23,10 +22,10 @@ RunResult run_with(std::vector<std::string> const& set)
     return cluster.finish();
 }
 
-Notice find_notice(RunResult const& result, std::string_view name)
+Finding find_notice(RunResult const& result, std::string_view name)
 {
-    for (Notice const& notice : notices_with_views(result))
-        if (notice.name == name)
+    for (Finding const& notice : result.findings)
+        if (!notice.is_expect_entry() && notice.name == name)
             return notice;
     return {};
 }
@@ -59,14 +58,14 @@ TEST_CASE("a failed topic creation makes the run inconclusive and reports Kafka'
     std::string const three = R"(/topics/orders={ "replicationFactor": 3 })";
     RunResult const result = run_with({no_third, three});
     CHECK(result.verdict == Verdict::inconclusive);
-    Notice const notice = find_notice(result, "topic-not-created");
-    CHECK(notice.about == "orders");
+    Finding const notice = find_notice(result, "topic-not-created");
+    CHECK(notice.about() == "orders");
     check_contains(notice.what, "topic orders was never created: INVALID_REPLICATION_FACTOR (");
 
     RunResult const meant = run_with({no_third, three, R"(/expect={ "allow": [
         { "violation": "topic-not-created", "because": "that is what is looked at" }] })"});
     CHECK(meant.verdict == Verdict::held);
-    CHECK(find_notice(meant, "topic-not-created").expected);
+    CHECK(find_notice(meant, "topic-not-created").is_allowed());
 }
 
 TEST_CASE("a rejected step is traced as requested, and its notice has Kafka's error")
@@ -79,7 +78,7 @@ TEST_CASE("a rejected step is traced as requested, and its notice has Kafka's er
     RunResult const result = cluster.finish();
     CHECK(result.verdict == Verdict::inconclusive);
     std::vector<std::string> refused;
-    for (Notice const& notice : result.notices)
+    for (Finding const& notice : notices_in(result))
         if (notice.name == "step-refused")
             refused.push_back(notice.what);
     REQUIRE(refused.size() == 2);
@@ -97,8 +96,8 @@ TEST_CASE("a step without a matching target makes the run inconclusive")
         { "at": "10s", "do": "crash", "target": "broker:2", "for": "20s" },
         { "id": "again", "at": "25s", "do": "pause", "target": "leader:orders-0", "for": "2s" }])"});
     CHECK(result.verdict == Verdict::inconclusive);
-    Notice const notice = find_notice(result, "step-met-nobody");
-    CHECK(notice.about == "again");
+    Finding const notice = find_notice(result, "step-met-nobody");
+    CHECK(notice.about() == "again");
     check_contains(notice.what,
                    "\"again\" at 25.000000 s found no target: no process matched leader:orders-0");
 }
@@ -113,14 +112,14 @@ TEST_CASE("a group without a coordinator is reported as having received nothing"
         run_with({no_coordinator, two, topic, readers,
                   R"(/expect={ "require": [{ "violation": "nothing-received" }],
                           "final": ["lag-zero"] })"});
-    Notice const notice = find_notice(result, "nothing-received");
-    CHECK(notice.about == "billing");
+    Finding const notice = find_notice(result, "nothing-received");
+    CHECK(notice.about() == "billing");
     check_contains(notice.what, "group billing received none of ");
     check_contains(notice.what, "no coordinator because topic __consumer_offsets does not exist");
     CHECK(result.consumer("billing").consumption.received == 0);
-    CHECK_FALSE(find_expectation(result, "lag-zero")->held);
-    for (ExpectationResult const& one : result.expectations)
-        CHECK(one.held == (one.name != "lag-zero"));  // It was required.
+    CHECK_FALSE(find_expectation(result, "lag-zero")->is_met());
+    for (Finding const& one : expectations_of(result))
+        CHECK(one.is_met() == (one.name != "lag-zero"));  // It was required.
 }
 
 TEST_CASE("records written before a reader starts count as missed by its offset reset")
@@ -134,7 +133,7 @@ TEST_CASE("records written before a reader starts count as missed by its offset 
     CHECK(late.consumption.missed.at(Why::reset) < 2100);
     CHECK(late.consumption.received + late.consumption.missed.at(Why::reset) ==
           late.inputs.total());
-    check_contains(find_notice(result, "not-received").what, "auto.offset.reset=latest");
+    check_contains(find_notice(result, "before-start").sentence(), "auto.offset.reset=latest");
     CHECK(result.verdict == Verdict::held);
 }
 
@@ -226,8 +225,8 @@ TEST_CASE("a halt after a disk error is counted, and its notice has the error")
     RunResult const result = run_with(
         {R"(/timeline=[{ "at": "20s", "do": "disk-full", "target": "broker:2", "for": "10s" }])"});
     CHECK(result.process_halts > 0);
-    Notice const notice = find_notice(result, "server-halted");
-    CHECK(notice.about == "broker-2");
+    Finding const notice = find_notice(result, "server-halted");
+    CHECK(notice.about() == "broker-2");
     check_contains(notice.what, "no space left");
 }
 

@@ -94,9 +94,9 @@ TEST_CASE("outages: a bound on an outage metric fails only for an outage in its 
 {
     auto const held = [](std::string const& timeline, std::string const& bound) {
         ModelCluster cluster({"/timeline=[" + timeline + "]", "/expect/metrics=[" + bound + "]"});
-        for (ExpectationResult const& each : cluster.finish().expectations)
-            if (each.kind == ExpectationResult::Kind::metric)
-                return each.held;
+        for (Finding const& each : expectations_of(cluster.finish()))
+            if (each.source == Finding::Source::bound)
+                return each.is_met();
         return false;
     };
     std::string const crash =

@@ -47,9 +47,9 @@ std::uint64_t sent(RunResult const& result, std::string const& name)
 
 bool holds(RunResult const& result)
 {
-    for (check::Violation const& violation : result.violations)
+    for (Finding const& violation : violations_of(result))
         MESSAGE(violation.what);
-    return result.violations.empty();
+    return violations_of(result).empty();
 }
 
 constexpr std::uint64_t megabyte = 1'000'000;

@@ -85,7 +85,7 @@ TEST_CASE(
     CHECK(cluster.leader() == 1);  // It leads, and readers may read.
     RunResult const result = cluster.finish();
     CHECK(result.verdict == RunResult::Verdict::held);
-    CHECK(find_expectation(result, "refused")->held);
+    CHECK(find_expectation(result, "refused")->is_met());
     CHECK(result.clients[1].records_acknowledged > before);
 }
 
@@ -100,7 +100,7 @@ TEST_CASE("acks=1 loses what only the leader had, and the judge tells its life")
          "/cluster/config={ \"broker.session.timeout.ms\": 6000 }"});
     RunResult const result = cluster.finish();
     CHECK(result.verdict == RunResult::Verdict::violated);
-    check::Violation const* lost = find_violation(result, "lost-write");
+    Finding const* lost = find_violation(result, "lost-write");
     REQUIRE(lost != nullptr);
     CHECK(lost->count > 50);
     CHECK(lost->because.size() >= 3);
@@ -150,7 +150,7 @@ TEST_CASE("a power loss of all replicas at once loses what nobody had flushed")
          "/workloads/audit/start=50s"});  // What somebody has read is not lost.
     RunResult const result = cluster.finish();
     CHECK(result.power_losses == 3);
-    check::Violation const* lost = find_violation(result, "lost-write");
+    Finding const* lost = find_violation(result, "lost-write");
     REQUIRE(lost != nullptr);
     bool by_disk = false;
     for (std::string const& fact : lost->because)

@@ -123,9 +123,9 @@ TEST_CASE("an unfinished rolling restart reports the server that it is waiting f
         {R"(/run/duration=25s)", R"(/timeline=[{ "at": "20s", "do": "rolling-restart" }])"});
     RunResult const result = cluster.finish();
     CHECK(result.verdict == RunResult::Verdict::inconclusive);
-    REQUIRE_FALSE(result.notices.empty());
-    CHECK(result.notices.front().name == "step-unfinished");
-    CHECK(result.notices.front().what.find("waiting for broker-1 to register") !=
+    REQUIRE_FALSE(notices_in(result).empty());
+    CHECK(notices_in(result).front().name == "step-unfinished");
+    CHECK(notices_in(result).front().what.find("waiting for broker-1 to register") !=
           std::string::npos);
 }
 

@@ -61,9 +61,9 @@ TEST_CASE("metadata.version is not raised over a broker that does not know it ye
         { "at": "100s", "do": "update-features", "with": { "features": { "metadata.version": "4.4-IV2" } } })");
     RunResult const result = cluster.finish();
     CHECK(metadata_version(cluster) == "3.9-IV0");
-    REQUIRE(result.notices.size() == 1);
-    CHECK(result.notices.front().name == "step-refused");
-    CHECK(result.notices.front().what.find("Broker 2 only supports versions 1-21") !=
+    REQUIRE(notices_in(result).size() == 1);
+    CHECK(notices_in(result).front().name == "step-refused");
+    CHECK(notices_in(result).front().what.find("Broker 2 only supports versions 1-21") !=
           std::string::npos);
 }
 
@@ -79,8 +79,8 @@ TEST_CASE("metadata.version is not raised over a controller that does not know i
                 "with": { "features": { "metadata.version": "4.4-IV2" } } }])"});
     RunResult const result = cluster.finish();
     CHECK(metadata_version(cluster) == "3.9-IV0");
-    REQUIRE(result.notices.size() == 1);
-    CHECK(result.notices.front().what.find("ontroller 3002 only supports versions 1-21") !=
+    REQUIRE(notices_in(result).size() == 1);
+    CHECK(notices_in(result).front().what.find("ontroller 3002 only supports versions 1-21") !=
           std::string::npos);
 }
 

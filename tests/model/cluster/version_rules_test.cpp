@@ -27,7 +27,7 @@ bool completes_without_broker_3(std::string const& version, std::string_view tar
     cluster.run_until(13.9);
     bool const complete = !cluster.is.image().topic("orders")->partition(0).reassigning();
     RunResult const result = cluster.finish();
-    CHECK(result.violations.empty());
+    CHECK(violations_of(result).empty());
     CHECK(find_law(result, "reassignment-keeps-copies").exercised == 1);
     return complete;
 }

@@ -36,14 +36,14 @@ Baseline baseline_for_races(kafka::Scenario scenario)
 // Keeps the worst symptom of each cause.
 void keep_worst(std::vector<Finding>& findings, Finding finding)
 {
-    Symptom const& symptom = finding.symptom;
+    kafka::Finding const& symptom = finding.symptom;
     auto const known = std::ranges::find_if(findings, [&](Finding const& other) {
-        return symptom.cause ? symptom.cause_name() == other.symptom.cause_name()
-                             : symptom.same_as(other.symptom);
+        return symptom.attribution ? symptom.cause == other.symptom.cause
+                                   : is_same(symptom, other.symptom);
     });
     if (known == findings.end())
         findings.push_back(std::move(finding));
-    else if (symptom.category < known->symptom.category)
+    else if (category_of(symptom) < category_of(known->symptom))
         *known = std::move(finding);
 }
 
@@ -52,9 +52,9 @@ void search_moments(Exploration& all, std::size_t index, std::uint64_t max_event
 {
     Coverage coverage;
     ClassSearch search{all.classes[index].reduced, all.context, coverage};
-    auto const visit = [&](Faults const& faults, std::vector<Symptom> const& symptoms) {
-        for (Symptom const& symptom : symptoms)
-            if (symptom.breaks_guarantee())
+    auto const visit = [&](Faults const& faults, kafka::Findings const& symptoms) {
+        for (kafka::Finding const& symptom : symptoms)
+            if (breaks_guarantee(symptom))
                 keep_worst(all.findings, all.candidate(index, faults, symptom));
         return coverage.events < max_events;
     };
@@ -88,7 +88,7 @@ void search_reduced_scenarios(Exploration& all, Races& races)
     for (std::size_t const index : chosen) {
         TimingResult const result = search_timings(
             all.classes[index].reduced, all.context,
-            [&](RaceTiming const& race, Faults const& faults, Symptom const& symptom) {
+            [&](RaceTiming const& race, Faults const& faults, kafka::Finding const& symptom) {
                 keep_worst(all.findings, all.candidate(index, faults, symptom, race));
                 return true;
             },
@@ -111,7 +111,7 @@ void confirm_within_budget(Finding& finding, Exploration const& all)
         confirm_race(finding, all, events_per_confirmation);
     else
         confirm_finding(finding, finding.origin, Faults{finding.reduced_faults}, all);
-    if (finding.symptom.cause_name() != finding.reduced_symptom.cause_name()) {
+    if (finding.symptom.cause != finding.reduced_symptom.cause) {
         finding.symptom = finding.reduced_symptom;
         finding.confirmed = false;
     }
@@ -132,15 +132,16 @@ std::string short_fault_list(Faults const& faults)
 
 Race race_of(Finding const& finding, Exploration const& all)
 {
-    Symptom const& symptom = finding.symptom;
+    kafka::Finding const& symptom = finding.symptom;
     Race race;
     race.faults = short_fault_list(finding.confirmed ? finding.faults : finding.reduced_faults);
-    race.result = (symptom.name.empty() ? symptom.detail : symptom.name + " is violated") +
+    race.result = (symptom.name.empty() ? symptom.what : symptom.name + " is violated") +
                   (finding.confirmed ? "" : " (reduced scenario)");
-    race.invariant = symptom.cause ? symptom.cause->invariant : symptom.name;
+    race.invariant = symptom.attribution ? symptom.attribution->invariant : symptom.name;
     if (race.invariant.empty())
-        race.invariant = symptom.category == Category::loss ? "lost-write" : "duplicate";
-    race.cause = symptom.cause;
+        race.invariant = category_of(symptom) == Category::loss ? "lost-write" : "duplicate";
+    if (symptom.attribution)
+        race.cause = *symptom.attribution;
     race.scenario = finding.confirmed ? finding.full.scenario : finding.reduced;
     race.recurrence = finding.recurrence;
     race.recurrence_in = [context = all.context, full = all.classes[finding.origin].full,

@@ -78,7 +78,7 @@ private:
 
     static std::optional<Identity> identity_of(std::string const& path)
     {
-        struct stat status {};
+        struct stat status{};
         if (stat(path.c_str(), &status) != 0 || !S_ISREG(status.st_mode))
             return std::nullopt;
         return Identity{status.st_dev, status.st_ino};
@@ -109,7 +109,7 @@ UserError overwritten_input_error(std::string const& output, std::string const& 
 
 bool has_earlier_result(std::string const& path)
 {
-    struct stat status {};
+    struct stat status{};
     return stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) && status.st_size != 0 &&
            !is_same_file(path, "/dev/stdout") && !is_same_file(path, "/dev/stderr");
 }

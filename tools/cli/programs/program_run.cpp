@@ -96,11 +96,12 @@ public:
         recorder_.flush();
         cluster_.describe_network(result);
         if (record.outcome != Outcome::broken)
-            report_saved_secrets(cluster_, launches_.data_directory(), record.result.notices);
+            report_saved_secrets(cluster_, launches_.data_directory(), record.result.findings);
         if (settings_.real_time && has_host_aliases(*request_.scenario))
-            record.result.notices.push_back({"aliases-ignored", "",
-                                             "aliases have no effect in real time; programs must "
-                                             "use localhost and {bootstrap}"});
+            record.result.findings.push_back(
+                kafka::Finding::note("aliases-ignored", "",
+                                     "aliases have no effect in real time; programs must "
+                                     "use localhost and {bootstrap}"));
         result.caller_values = cluster_.masks().caller_values();
         result.caller_requests = cluster_.caller_requests();
         if (record.outcome != Outcome::interrupted)

@@ -231,10 +231,10 @@ private:
     {
         nlohmann::json const response = clients_->request(config_command(details), timeout);
         if (std::string const error = response.value("error", ""); !error.empty())
-            notices_.push_back({"step-refused", "",
-                                fmt::format("{} was rejected: {} ({})", subject, error,
-                                            response.value("message", "")),
-                                true});
+            notices_.push_back(
+                kafka::Finding::doubt("step-refused", "",
+                                      fmt::format("{} was rejected: {} ({})", subject, error,
+                                                  response.value("message", ""))));
     }
 
     // Creates the scenario's topics, group configurations and quotas before time 0.
@@ -244,10 +244,10 @@ private:
         for (kafka::Topic const& topic : scenario_->topics) {
             nlohmann::json const response = clients_->request(create_topic_command(topic), timeout);
             if (std::string const error = response.value("error", ""); !error.empty())
-                notices_.push_back({"topic-not-created", topic.name,
-                                    fmt::format("topic {} was never created: {} ({})", topic.name,
-                                                error, response.value("message", "")),
-                                    true});
+                notices_.push_back(kafka::Finding::doubt(
+                    "topic-not-created", topic.name,
+                    fmt::format("topic {} was never created: {} ({})", topic.name, error,
+                                response.value("message", ""))));
         }
         for (auto const& [name, config] : scenario_->groups) {
             kafka::ConfigDetails details;
@@ -345,7 +345,8 @@ private:
         std::string const message =
             fmt::format("{} stopped with an error: {}", client, report.value("why", ""));
         log_event(message);
-        notices_.push_back({"client-gave-up", client, message, report.value("neverBegan", false)});
+        notices_.push_back(kafka::Finding::notice("client-gave-up", client, message,
+                                                  report.value("neverBegan", false)));
     }
 
     void detect_exits()
@@ -389,9 +390,9 @@ private:
         end.metadata_loss = tail_.loss();
         end.sometimes = stage_->sometimes();
         end.applied_steps = stage_->applied();
-        for (kafka::Notice const& notice : notices_)
+        for (kafka::Finding const& notice : notices_)
             if (notice.name == "client-gave-up")
-                end.failed_clients.insert(notice.about);
+                end.failed_clients.insert(notice.about());
         clients_.reset();
         reports_.close();
         servers_.stop();
@@ -410,7 +411,7 @@ private:
             evaluation.record.result.sections.push_back(
                 scaling_section(stage_->scalings(), kafka::ScalingDetail::real));
         if (!ends_early()) {
-            std::vector<kafka::Notice> const step_notices = stage_->notices();
+            kafka::Findings const step_notices = stage_->notices();
             notices_.insert(notices_.end(), step_notices.begin(), step_notices.end());
             add_notices(evaluation.record, std::move(notices_), scenario_->expect);
             if (!unrecovered_.empty())
@@ -486,7 +487,7 @@ private:
     std::optional<MachineFaults> machines_;
     std::optional<Stage> stage_;
     std::vector<kafka::Observation> new_observations_;
-    std::vector<kafka::Notice> notices_;
+    kafka::Findings notices_;
     std::set<kafka::NodeId> exited_servers_;
     sim::Instant healed_;
     std::string unrecovered_;  // The recovery_problem() at the end.

@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/observations/derived.h"
 #include "model/cluster/process.h"
 #include "model/cluster/situation.h"
-#include "model/cluster/steps/occurrence.h"
 #include "model/cluster/story.h"
 
 namespace odradek::kafka {

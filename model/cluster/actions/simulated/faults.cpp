@@ -120,15 +120,16 @@ void SimulatedFaults::revert(Undo const& change)
         links.end(engine, std::get<LinkFaults::Fault>(change));
 }
 
-void SimulatedFaults::heal_network(std::vector<NodeId> const& nodes,
+bool SimulatedFaults::heal_network(std::vector<NodeId> const& nodes,
                                    std::optional<std::uint32_t> step)
 {
     std::vector<HostId> hosts;
     for (NodeId const node : nodes)
         hosts.push_back(context.engine.host_of(node));
-    links.heal(context.engine, hosts, step);
-    if (context.cluster.roster.remote_store())
-        remote_store_of(context).heal(nodes, step);
+    bool const had_links = links.heal(context.engine, hosts, step);
+    bool const had_store =
+        context.cluster.roster.remote_store() && remote_store_of(context).heal(nodes, step);
+    return had_links || had_store;
 }
 
 }  // namespace odradek::kafka

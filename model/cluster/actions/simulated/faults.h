@@ -19,7 +19,7 @@ struct SimulatedFaults {
     void inject_on_host(ResolvedStep& step, NodeId node);
     void inject_on_remote_store(ResolvedStep& step);
     void revert(Undo const& change);
-    void heal_network(std::vector<NodeId> const& nodes, std::optional<std::uint32_t> step);
+    bool heal_network(std::vector<NodeId> const& nodes, std::optional<std::uint32_t> step);
 
 private:
     void lose_power(NodeId node, std::optional<PowerLoss> model);

@@ -61,6 +61,7 @@ void SimulatedProcesses::restart(NodeId node)
         engine_.crash(node);
         ++crashes_;
         context_.note(words::ProcessKilled{node, true});
+        context_.observer.process_changed(WorldEvent::Kind::process_crashed, node);
     }
     states_[node].down_faults = 0;
     states_[node].stopping = false;

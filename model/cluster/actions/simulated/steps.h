@@ -35,9 +35,9 @@ public:
     void after_step(ResolvedStep const& step) override;
     void fault_expired(ActiveFault const& fault, Deed const& record) override;
     void revert(Undo const& change) override { faults_.revert(change); }
-    void heal_network(std::vector<NodeId> const& nodes, std::optional<std::uint32_t> step) override
+    bool heal_network(std::vector<NodeId> const& nodes, std::optional<std::uint32_t> step) override
     {
-        faults_.heal_network(nodes, step);
+        return faults_.heal_network(nodes, step);
     }
 
 private:

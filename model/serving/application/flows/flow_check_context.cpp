@@ -138,14 +138,6 @@ std::string FlowCheckContext::mismatch_hint() const
                        flow_id_text(output.by_id().begin()->first));
 }
 
-void add_clause(check::Violation& violation, std::string const& clause)
-{
-    if (clause.empty())
-        return;
-    violation.what += "; " + clause;
-    violation.parts.detail += (violation.parts.detail.empty() ? "" : "; ") + clause;
-}
-
 check::Violation FlowCheckContext::violation(Items const& items, check::Moment at,
                                              MessageParts parts) const
 {

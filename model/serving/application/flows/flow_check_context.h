@@ -72,6 +72,13 @@ struct FlowCheckContext {
 std::string flow_time_text(sim::Instant time);
 std::string flow_id_text(std::string const& id);
 
-void add_clause(check::Violation& violation, std::string const& clause);  // Ignores an empty one.
+// Extends a check::Violation or its Finding. Ignores an empty clause.
+void add_clause(auto& violation, std::string const& clause)
+{
+    if (clause.empty())
+        return;
+    violation.what += "; " + clause;
+    violation.parts.detail += (violation.parts.detail.empty() ? "" : "; ") + clause;
+}
 
 }  // namespace odradek::kafka::serving

@@ -108,7 +108,7 @@ void ProgressChecker::finish(Names const& names, Findings& findings) const
     usage_.finish(consumption_.records(), names, findings);
 }
 
-void ProgressChecker::add_notices(std::vector<Notice>& notices) const
+void ProgressChecker::add_notices(kafka::Findings& notices) const
 {
     if (has_drained_ && has_requests_)
         usage_.add_idle_notice(notices);

@@ -49,7 +49,7 @@ public:
         return consumption_.records().healthy_since() != sim::Instant::never();
     }
     void finish(Names const& names, Findings& findings) const;
-    void add_notices(std::vector<Notice>& notices) const;
+    void add_notices(kafka::Findings& notices) const;
     std::string inconclusive_reason() const;
 
 private:

@@ -65,20 +65,22 @@ void UsageNotices::on_response(std::string const& workload, Message const& reque
     }
 }
 
-void UsageNotices::add_idle_notice(std::vector<Notice>& notices) const
+void UsageNotices::add_idle_notice(kafka::Findings& notices) const
 {
     if (has_handled_records_)
         return;
     if (has_sent_records_)
-        notices.push_back({"nothing-acknowledged", "",
-                           "no record that the programs sent was written; see their logs", true});
+        notices.push_back(
+            kafka::Finding::doubt("nothing-acknowledged", "",
+                                  "no record that the programs sent was written; see their logs"));
     else if (has_consumer_)
-        notices.push_back({"nothing-received", "",
-                           "the programs received no records; check their topic names and "
-                           "auto.offset.reset, and that a workload writes to those topics",
-                           true});
+        notices.push_back(
+            kafka::Finding::doubt("nothing-received", "",
+                                  "the programs received no records; check their topic names and "
+                                  "auto.offset.reset, and that a workload writes to those topics"));
     else
-        notices.push_back({"programs-idle", "", "the programs neither produced nor consumed"});
+        notices.push_back(kafka::Finding::note("programs-idle", "",
+                                               "the programs neither produced nor consumed"));
 }
 
 void UsageNotices::finish(ReadableRecords const& records, Names const& names,

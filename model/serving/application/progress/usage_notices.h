@@ -25,7 +25,7 @@ public:
     void observe(Observation const& observation);
     void finish(ReadableRecords const& records, Names const& names, Findings& findings) const;
     // Adds a notice if no program has written or fetched a record.
-    void add_idle_notice(std::vector<Notice>& notices) const;
+    void add_idle_notice(kafka::Findings& notices) const;
 
 private:
     using Contents = std::pair<std::string, std::uint64_t>;  // The topic and a hash.

@@ -73,8 +73,8 @@ TEST_CASE("every trial repeats from its scenario file, and the moves include ope
         early_ends += trial.ended_early;
         CHECK((fresh.verdict == RunResult::Verdict::violated) == !trial.failures.empty());
         CHECK(fresh.verdict == trial.result.verdict);
-        for (Notice const& notice : fresh.notices)
-            CHECK((notice.name != "step-refused" || notice.expected));
+        for (Finding const& notice : kafka::test::notices_in(fresh))
+            CHECK((notice.name != "step-refused" || notice.is_allowed()));
         for (Step const& step : trial.steps)
             verbs.insert(step.action.verb);
     }

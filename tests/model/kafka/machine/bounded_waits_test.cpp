@@ -73,7 +73,7 @@ TEST_CASE("a transaction completes when its topic is deleted while a marker wait
         1);
     cluster.run_until(44);
     cluster.listen();
-    CHECK(cluster.finish().violations.empty());
+    CHECK(violations_of(cluster.finish()).empty());
     CHECK(cluster.story().find("CompleteAbort") != std::string::npos);
 }
 

@@ -129,10 +129,10 @@ TEST_CASE("a record is with its consumer after 2 ms, as at LinkedIn, within 20 %
     load.reader_starts = "4s";
     load.metrics = R"([{"metric": "consume.latency", "p50": {"min": "1600us", "max": "2400us"}}])";
     RunResult const result = run(load);
-    for (ExpectationResult const& one : result.expectations)
-        if (one.kind == ExpectationResult::Kind::metric) {
-            CAPTURE(one.detail);
-            CHECK(one.held);
+    for (Finding const& one : expectations_of(result))
+        if (one.source == Finding::Source::bound) {
+            CAPTURE(one.what);
+            CHECK(one.is_met());
         }
 }
 

@@ -49,11 +49,11 @@ TEST_CASE("an accepted proposal is the ISR, at the controller's partition epoch"
     CHECK(isr(bench) == brokers({1, 2}));
     CHECK(bench.partition().partition_epoch() == PartitionEpoch{1});
     CHECK_FALSE(bench.partition().leader_role()->pending);
-    CHECK(bench.seen<IsrExpanded>()->isr == brokers({1, 2}));
+    CHECK(bench.seen<IsrCommitted>()->isr == brokers({1, 2}));
     // The metadata that follows says the same and changes nothing.
     bench.observations.clear();
     bench.apply({.partition_epoch = 1, .isr = {1, 2}});
-    CHECK_FALSE(bench.seen<IsrExpanded>());
+    CHECK_FALSE(bench.seen<IsrCommitted>());
 }
 
 TEST_CASE("an answer with an equal partition epoch completes the proposal, too (KAFKA-12751)")

@@ -297,7 +297,7 @@ TEST_CASE("a follower that stays behind for replica.lag.time.max.ms is proposed 
         {orders_0, Error::none, BrokerId{1}, Epoch{0}, brokers({1, 2}), PartitionEpoch{1}});
     bench.respond(response);
     CHECK(bench.log().high_watermark() == Offset{5});  // KAFKA-13091
-    CHECK(bench.seen<IsrShrunk>()->isr == brokers({1, 2}));
+    CHECK(bench.seen<IsrCommitted>()->isr == brokers({1, 2}));
     CHECK(bench.partition().partition_epoch() == PartitionEpoch{1});
 }
 

@@ -10,7 +10,6 @@
 #include "model/analysis/shrink/written_out.h"
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/cluster/cluster.h"
-#include "model/cluster/findings/notice_views.h"
 #include "tools/cli/commands/explain/likely_turn.h"
 #include "tools/cli/host/jobs.h"
 #include "tools/cli/host/signals.h"
@@ -27,6 +26,7 @@
 #include "tools/cli/runner/loading/named_run.h"
 #include "tools/cli/runner/options/report_files.h"
 #include "tools/cli/runner/options/verb.h"
+#include "tools/cli/runner/results/findings/notice_views.h"
 
 namespace odradek::cli {
 
@@ -162,7 +162,7 @@ void find_complaint(ExplainedRun& start, ExplainArguments const& arguments, Expl
             report.complaints = explainable_findings(record);
             report.end = record.result.end;
             if (i == 0) {
-                report.notices = kafka::notices_with_views(record.result);
+                report.notices = notices_with_views(record.result);
                 report.account = record.result.records;
                 start.known = record;
             }
@@ -172,7 +172,7 @@ void find_complaint(ExplainedRun& start, ExplainArguments const& arguments, Expl
                 continue;
             report.chosen = *chosen;
             report.course.reset();
-            report.notices = kafka::notices_with_views(record.result);
+            report.notices = notices_with_views(record.result);
             report.account = record.result.records;
             start.known = record;
             start.run.seed = request.seed;
@@ -274,12 +274,21 @@ void explain_complaint(ExplainedRun& start, ExplainWishes const& options, Explai
     phases.set_phase("finding the cause");
     if (start.known && !start.flaw)
         name_causes(*start.known, {start.run.scenario, start.run.seed, start.run.until});
-    if (start.known && start.known->causes && !start.flaw)
-        report.causes = *start.known->causes;
-    else if (kafka::Finding const& chosen = report.complaints[report.chosen];
-             !chosen.is_expectation() && !start.flaw)
-        report.causes =
+    if (start.flaw) {
+        for (kafka::Finding& complaint : report.complaints)
+            complaint.attribution.reset();
+    } else if (start.known && start.known->has_searched_causes) {
+        kafka::Findings const explained = explainable_findings(*start.known);
+        for (auto [complaint, known] : std::views::zip(report.complaints, explained))
+            complaint.attribution = known.attribution;
+    } else if (kafka::Finding const& chosen = report.complaints[report.chosen];
+               !chosen.is_expectation()) {
+        Attributions const causes =
             causes_of({start.run.scenario, start.run.seed, start.run.until}, {chosen.name});
+        for (kafka::Finding& complaint : report.complaints)
+            if (auto const* const found = kafka::explain::attribution_of(complaint, causes))
+                kafka::explain::set_attribution(complaint, *found);
+    }
     if (report.served)
         return explain_served_run(start.run, report);
     phases.set_phase("recording the run");

@@ -130,7 +130,7 @@ void check_findings_folder(std::string const& folder)
     if (folder.empty())
         throw usage_error("--out: the folder name is empty", "use . for the current folder");
     bool const created = std::filesystem::create_directories(folder);
-    check_output(folder + "/finding.json");
+    check_output(folder + "/.odradek-probe");
     if (created)
         std::filesystem::remove(folder);
 }

@@ -199,8 +199,9 @@ RealVisit visit_for_real(FoundExhibit const& staged, KafkaHome const& kafka,
             break;
         }
         // Show steps that never fired or matched no target, because such a run proves nothing.
-        for (kafka::Notice const& notice : run.record.result.notices)
-            if (!notice.expected)
+        for (kafka::Finding const& notice :
+             from_source(run.record.result.findings, kafka::Finding::Source::notice))
+            if (!notice.is_allowed())
                 run.happened.push_back({run.record.result.end, notice.what});
         Attempt const& attempt = (is_control ? real.visit.fixed : real.visit.flawed)
                                      .emplace_back(attempt_of(staged.exhibit, run.record));

@@ -13,38 +13,25 @@ namespace odradek::cli {
 
 namespace {
 
-using kafka::ExpectationResult;
-
-bool is_end_of_run(ExpectationResult const& expectation)
-{
-    using Kind = ExpectationResult::Kind;
-    return expectation.kind == Kind::metric || expectation.kind == Kind::final_state;
-}
-
 // A bound is called "produce.ack.latency p99 <= 15 s".
-bool is_named(ExpectationResult const& expectation, std::string const& judge)
+bool is_named(kafka::Finding const& expectation, std::string const& judge)
 {
     return expectation.name == judge || expectation.name.starts_with(judge + " ");
 }
 
 std::optional<Verdict> verdict_of(std::string const& judge, RunRecord const& record)
 {
-    for (std::size_t i = 0; i < record.result.violations.size(); ++i) {
-        kafka::check::Violation const& violation = record.result.violations[i];
+    for (kafka::Finding const& violation :
+         from_source(record.result.findings, kafka::Finding::Source::violation)) {
         if (violation.name == judge)
-            return Verdict{judge,
-                           i < record.violation_partitions.size() ? record.violation_partitions[i]
-                                                                  : std::string{},
-                           violation.what,
-                           violation.because,
-                           violation.count,
-                           violation.unit,
-                           violation.time};
+            return Verdict{judge,           violation.partition, violation.what, violation.because,
+                           violation.count, violation.unit,      violation.time};
     }
-    for (ExpectationResult const& expectation : record.result.expectations)
-        if (!expectation.held && is_end_of_run(expectation) && is_named(expectation, judge))
+    for (kafka::Finding const& expectation :
+         std::views::filter(record.result.findings, &kafka::Finding::is_expect_entry))
+        if (!expectation.is_met() && expectation.is_expectation() && is_named(expectation, judge))
             return Verdict{
-                judge,       {}, fmt::format("{}: {}", expectation.name, expectation.detail),
+                judge,       {}, fmt::format("{}: {}", expectation.name, expectation.what),
                 {},          1,  "time",
                 std::nullopt};
     return std::nullopt;
@@ -102,11 +89,13 @@ Attempt attempt_of(kafka::Exhibit const& exhibit, RunRecord const& record)
         if (std::find(attempt.others.begin(), attempt.others.end(), text) == attempt.others.end())
             attempt.others.push_back(std::move(text));
     };
-    for (kafka::check::Violation const& violation : record.result.violations)
+    for (kafka::Finding const& violation :
+         from_source(record.result.findings, kafka::Finding::Source::violation))
         if (!is_judge([&](std::string const& judge) { return judge == violation.name; }))
             add(violation.name);
-    for (ExpectationResult const& expectation : record.result.expectations)
-        if (!expectation.held && is_end_of_run(expectation) &&
+    for (kafka::Finding const& expectation :
+         std::views::filter(record.result.findings, &kafka::Finding::is_expect_entry))
+        if (!expectation.is_met() && expectation.is_expectation() &&
             !is_judge([&](std::string const& judge) { return is_named(expectation, judge); }))
             add(expectation.name);
     if (!record.result.inconclusive_because.empty() && !attempt.caught())

@@ -12,6 +12,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/cluster/cluster.h"
+#include "model/cluster/findings/finding_list.h"
 #include "tools/cli/commands/replay/program_change.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
@@ -123,11 +124,24 @@ void conclude_run(Cluster& cluster, bool finished, Moment const& moment, RunReco
     record.outcome = Outcome::interrupted;
 }
 
+// A saved run that passed was judged together with the other runs of its command.
+RunShare share_of(NamedRun const& run)
+{
+    if (!run.saved)
+        return RunShare::all;
+    auto const file =
+        std::filesystem::path(run.saved->scenario_path).replace_filename("result.json");
+    if (!std::filesystem::exists(file))
+        return RunShare::all;
+    Json const saved = Json::parse(read_file(file.string()), nullptr, false);
+    return saved.contains("exitCode") && saved["exitCode"] == 0 ? RunShare::part : RunShare::all;
+}
+
 Report report_of(NamedRun const& run, RunRecord record)
 {
     Report report{&run.alone, {}, record.outcome == Outcome::interrupted, {}, ExitCode::held};
     report.runs.push_back(std::move(record));
-    judge(report);
+    judge(report, share_of(run));
     return report;
 }
 
@@ -154,20 +168,30 @@ NamedRun run_to_replay(ReplayArguments const& arguments)
                                  cluster.now());
 }
 
-// A replay runs in memory, so it cannot clear a run that failed on its storage backend.
-void doubt_storage_mismatch(SavedRun const& saved, RunRecord& record)
+// A replay runs in memory and with the checks of this build, so it cannot clear a run that failed
+// or was inconclusive for a reason that it lacks.
+void compare_verdict(SavedRun const& saved, RunRecord& record)
 {
-    auto const file = std::filesystem::path(saved.scenario_path).replace_filename("result.json");
-    if ((record.outcome != Outcome::held && record.outcome != Outcome::expected) ||
-        !std::filesystem::exists(file))
+    if (record.outcome != Outcome::held && record.outcome != Outcome::expected)
         return;
-    if (Json::parse(read_file(file.string()), nullptr, false)
-            .contains(Json::json_pointer("/variants/0/runs/0/storage/mismatches"))) {
-        record.outcome = Outcome::inconclusive;
-        record.result.verdict = kafka::RunResult::Verdict::inconclusive;
-        record.result.inconclusive_because =
-            "the saved run failed on its storage backend, which a replay does not use";
-    }
+    auto const file = std::filesystem::path(saved.scenario_path).replace_filename("result.json");
+    if (std::filesystem::exists(file) &&
+        Json::parse(read_file(file.string()), nullptr, false)
+            .contains(Json::json_pointer("/variants/0/runs/0/storage/mismatches")))
+        kafka::leave_unfinished(
+            record.result,
+            "the saved run failed on its storage backend, which a replay does not use");
+    else if (saved.complete && (saved.outcome == to_string(Outcome::violated) ||
+                                saved.outcome == to_string(Outcome::inconclusive)))
+        record.result.findings.push_back(kafka::Finding::doubt(
+            "verdict-differs", "",
+            fmt::format("the replay passes, but the saved run was {}; its result.json has the "
+                        "reason, and build {} repeats it",
+                        saved.outcome, saved.build)));
+    else
+        return;
+    kafka::decide_verdict(record.result);
+    record.outcome = Outcome::inconclusive;
 }
 
 class Replay {
@@ -269,6 +293,13 @@ private:
         }
     }
 
+    // An equal digest means little if the replay has dropped a part of the scenario.
+    bool has_new_doubt(Report const& report) const
+    {
+        return run_.saved->complete && report.runs.front().outcome == Outcome::inconclusive &&
+               run_.saved->outcome != to_string(Outcome::inconclusive);
+    }
+
     std::string result_text(Report const& report) const
     {
         return arguments_.verbose ? report_text(report, true, paint())
@@ -290,7 +321,7 @@ private:
             conclude_run(cluster, finished, moment_, record);
         });
         if (run_.saved)
-            doubt_storage_mismatch(*run_.saved, record);
+            compare_verdict(*run_.saved, record);
         if (story_)
             fmt::print("\n");
         Report const report = report_of(run_, std::move(record));
@@ -299,13 +330,13 @@ private:
         if (json_) {
             check(digest, comparable);
             Json json = Json::parse(report_json(report));
-            if (same_)
+            if (same_ && !has_new_doubt(report))
                 json["sameAsSaved"] = true;
             fmt::print("{}", dump(json));
         } else {
             fmt::print("{}", result_text(report));
             check(digest, comparable);
-            if (same_)
+            if (same_ && !has_new_doubt(report))
                 fmt::print("SAME  digest {}, as saved by build {}\n", digest, run_.saved->build);
         }
         return report.code;

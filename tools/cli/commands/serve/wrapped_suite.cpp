@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 #include <unistd.h>
 
+#include "model/cluster/findings/finding_list.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/programs/run/launch_builder.h"
 
@@ -104,11 +105,11 @@ void WrappedSuite::judge(Report& verdict, kafka::serving::GatewayActivity const&
     if (activity.requests != 0 || verdict.code != ExitCode::held)
         return;
     run.outcome = Outcome::inconclusive;
-    run.result.verdict = kafka::RunResult::Verdict::inconclusive;
-    run.result.inconclusive_because =
+    kafka::leave_unfinished(
+        run.result,
         activity.irregularities == 0
             ? "no client sent a request; let the command connect to KAFKA_BOOTSTRAP_SERVERS"
-            : "every connection failed before its first request; check the clients' TLS settings";
+            : "every connection failed before its first request; check the clients' TLS settings");
     cli::judge(verdict);
 }
 

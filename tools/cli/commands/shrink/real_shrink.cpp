@@ -110,7 +110,7 @@ private:
         if (saved)
             for (ShrinkTarget const& breach :
                  shrink_targets(run_in_virtual_time(*saved, *saved->run.seed, kafka_).record))
-                if (breach.is_like(result_.breach))
+                if (breach.reproduces(result_.breach))
                     return Failing{*saved, breach, 0, std::nullopt};
         return std::nullopt;
     }

@@ -150,7 +150,7 @@ void hear_early(Beginning& start)
     ShrinkTarget wanted = *start.breach;
     wanted.stops_run = true;
     for (ShrinkTarget& breach : shrink_targets(early))
-        if (breach.is_like(wanted)) {
+        if (breach.reproduces(wanted)) {
             start.breach = std::move(breach);
             start.record = std::move(early);
             return;

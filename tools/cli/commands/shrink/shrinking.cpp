@@ -134,7 +134,7 @@ std::optional<Failing> Shrinking::fail(Scenario scenario, std::uint64_t seed,
     if (record.result.events >= static_cast<std::uint64_t>(request.scenario->run.max_events))
         return std::nullopt;
     for (ShrinkTarget const& breach : shrink_targets(record))
-        if (breach.is_like(cause_.breach)) {
+        if (breach.reproduces(cause_.breach)) {
             Failing found{as_said, breach, record.result.events, spot_of(breach, record)};
             found.scenario.run.seed = seed;
             if (cause_.setting.empty() || setting_behind(found) == cause_.setting)

@@ -9,14 +9,6 @@ namespace odradek::cli {
 
 namespace {
 
-kafka::FindingKey key_without_subject(kafka::Finding const& finding)
-{
-    kafka::FindingKey key{finding.kind, finding.name};
-    if (!finding.partition.empty())
-        key.topic = kafka::is_system_partition(finding.partition) ? "internal" : "user";
-    return key;
-}
-
 // Counts depend on how much the clients do, and times do not.
 bool have_same_magnitude(std::optional<kafka::Quantity> const& one,
                          std::optional<kafka::Quantity> const& other)
@@ -29,10 +21,9 @@ bool have_same_magnitude(std::optional<kafka::Quantity> const& one,
 
 }  // namespace
 
-bool ShrinkTarget::is_like(ShrinkTarget const& other) const
+bool ShrinkTarget::reproduces(ShrinkTarget const& other) const
 {
-    return key_without_subject(*this) == key_without_subject(other) &&
-           stops_run == other.stops_run && acceptance == other.acceptance &&
+    return is_same(*this, other, kafka::Across::scenarios) && stops_run == other.stops_run &&
            have_same_magnitude(measured, other.measured);
 }
 

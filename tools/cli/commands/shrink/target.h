@@ -15,9 +15,8 @@ struct ShrinkTarget : kafka::Finding {
     bool stops_run{false};
 
     bool is_internal_error() const { return kind == kafka::FindingKind::internal_error; }
-    // Shrinking removes topics and clients, so only the type of the subject must stay. A bound that
-    // is missed by a hair, or because nothing was measured, has another reason.
-    bool is_like(ShrinkTarget const& other) const;
+    // A bound that is missed by a hair, or because nothing was measured, has another reason.
+    bool reproduces(ShrinkTarget const& other) const;
 };
 
 // In the order of their times.

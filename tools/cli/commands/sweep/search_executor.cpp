@@ -40,15 +40,7 @@ std::set<std::string> failure_keys(RunRecord const& run)
 
 void append_failure(RunRecord& record, RunRecord const& failure)
 {
-    auto const append = [](auto& to, auto const& from) {
-        to.insert(to.end(), from.begin(), from.end());
-    };
-    append(record.result.violations, failure.result.violations);
-    append(record.result.expected, failure.result.expected);
-    append(record.violation_partitions, failure.violation_partitions);
-    append(record.result.expectations, failure.result.expectations);
-    for (auto const& found : failure.causes.value_or(Attributions{}))
-        add_cause(record, &found);
+    record.result.findings.append_range(failure.result.findings);
     if (record.error.empty())
         record.error = failure.error;
 }
@@ -217,7 +209,7 @@ private:
             record.outcome = Outcome::violated;
         else if (!deciding_notices(record.result).empty())
             record.outcome = Outcome::inconclusive;
-        else if (!record.result.violations.empty())
+        else if (has_violation(record.result.findings))
             record.outcome = Outcome::expected;
         set_search_details(record, std::move(details));
         return record;

@@ -9,11 +9,13 @@
 
 #include <fmt/format.h>
 
+#include "model/cluster/findings/finding_list.h"
 #include "tools/cli/commands/test/cpu_limit.h"
 #include "tools/cli/commands/test/rerun_difference.h"
 #include "tools/cli/host/path_part.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
+#include "tools/cli/host/whole_file.h"
 #include "tools/cli/programs/run/slow_run_monitor.h"
 #include "tools/cli/report/campaign/output.h"
 #include "tools/cli/runner/campaign/conductor.h"
@@ -143,7 +145,7 @@ struct CellReporter {
         RunRecord record;
         record.seed = seed;
         record.outcome = Outcome::inconclusive;
-        record.result.inconclusive_because = "the run was stopped before its final checks";
+        kafka::leave_unfinished(record.result, "the run was stopped before its final checks");
         TestDetails details;
         details.has_check = has_check;
         details.cells = std::move(cells);
@@ -210,12 +212,12 @@ ProgramRun ProgramExecutor::run_with_limit(std::size_t run, ProgramSettings cons
     RunRecord& record = result.record;
     if (options_.run_limit_s && record.outcome == Outcome::interrupted) {
         record.outcome = Outcome::violated;
-        record.result.inconclusive_because = "stopped by --run-limit";
-        record.result.expectations = {
-            {kafka::ExpectationResult::Kind::metric, "run-limit", false,
-             fmt::format("the programs and the cluster used more than {} s of CPU time",
-                         *options_.run_limit_s),
-             false}};
+        std::erase_if(record.result.findings, std::mem_fn(&kafka::Finding::is_expect_entry));
+        record.result.findings.push_back(kafka::Finding::expectation(
+            kafka::Finding::Source::bound, "run-limit", false,
+            fmt::format("the programs and the cluster used more than {} s of CPU time",
+                        *options_.run_limit_s)));
+        kafka::leave_unfinished(record.result, "stopped by --run-limit");
     }
     return result;
 }
@@ -223,6 +225,7 @@ ProgramRun ProgramExecutor::run_with_limit(std::size_t run, ProgramSettings cons
 RunRecord ProgramExecutor::execute(std::size_t run) const
 {
     ProgramChoice const& choice = choices_[campaign_.part_of(run)];
+    bool const holds_input = is_input(folder_of(run) + "/scenario.json");
     RunFolder folder(out_, campaign_.scenario_of(run), campaign_.seed_of(run));
     save_programs(choice, folder.path());
     ProgramSettings settings = choice.settings;
@@ -238,10 +241,11 @@ RunRecord ProgramExecutor::execute(std::size_t run) const
         check_determinism(run, record);
     TestDetails details = *record.test;
     if (has_failed(record) || record.outcome == Outcome::inconclusive ||
-        always_kept_.contains(run)) {
+        always_kept_.contains(run) || holds_input) {
         complete_folder(run, result, folder);
-        for (auto const& found : record.causes.value_or(Attributions{}))
-            details.causes.push_back(found.invariant + ": " + cause_title(found));
+        for (kafka::Finding const& finding : record.result.findings)
+            if (finding.attribution)
+                details.causes.push_back(finding.name + ": " + cause_title(*finding.attribution));
     } else {
         discard(run);
         details.folder.clear();

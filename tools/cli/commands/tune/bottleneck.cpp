@@ -120,9 +120,8 @@ std::string bottleneck_of(kafka::Scenario const& scenario, kafka::RunResult cons
     if (busiest.part.thousandths >= busy_thousandths)
         return resource.remedy.empty() ? utilization
                                        : fmt::format("{}: {}", utilization, resource.remedy);
-    if (auto const slow =
-            std::ranges::find(result.balance, "consumer-behind", &kafka::Finding::name);
-        slow != result.balance.end())
+    if (auto const* const slow =
+            find_named(result.findings, kafka::Finding::Source::balance, "consumer-behind"))
         return sim::one_line(slow->sentence());
     if (wait != nullptr && keeps_up(scenario, result))
         return reason;

@@ -18,7 +18,8 @@ namespace {
 std::string violated_invariants_text(kafka::RunResult const& result)
 {
     std::vector<std::string> names;
-    for (kafka::check::Violation const& violation : result.violations)
+    for (kafka::Finding const& violation :
+         from_source(result.findings, kafka::Finding::Source::violation))
         if (std::find(names.begin(), names.end(), violation.name) == names.end())
             names.push_back(violation.name);
     return fmt::format("{}", fmt::join(names, ", "));

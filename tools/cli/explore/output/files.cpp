@@ -40,7 +40,7 @@ void save_findings(Exploration& all, std::string const& folder)
     constexpr std::size_t max_name_length = 200;
     std::map<Category, int> numbers;
     for (Finding& finding : all.findings) {
-        Category const category = finding.symptom.category;
+        Category const category = category_of(finding.symptom);
         int const number = ++numbers[category];
         auto const save = [&](kafka::Scenario scenario, char const* suffix, std::string note) {
             scenario.name = fmt::format("{}-{}-{}{}", scenario.name.substr(0, max_name_length),
@@ -91,8 +91,8 @@ void write_finding_reports(Exploration const& all, std::vector<ReportFile> const
             faults.push_back(fmt::format("{} {}", name_of(fault.kind), fault.target_text));
         findings.rows.push_back(
             {{finding_title(finding), fmt::to_string(fmt::join(faults, "; ")),
-              finding.remedy ? finding.remedy->change : "", finding.symptom.detail,
-              finding.symptom.cause_name(), recurrence_text(finding)}});
+              finding.remedy ? finding.remedy->change : "", finding.symptom.what,
+              finding.symptom.cause, recurrence_text(finding)}});
         if (finding.remedy)
             data.summary.push_back(finding_title(finding) + ": " + remedy_sentence(finding));
         if (!finding.confirmed || runs.size() == max_runs || all.context.runner->must_stop())

@@ -31,11 +31,11 @@ ordered_json explored_finding_json(Finding const& finding, Exploration const& al
     auto const path = [](std::string const& file) {
         return file.empty() ? ordered_json{} : ordered_json(file);
     };
-    ordered_json json{{"category", name_of(finding.symptom.category).key},
-                      {"fails", finding.symptom.fails},
+    ordered_json json{{"category", name_of(category_of(finding.symptom)).key},
+                      {"fails", fails_search(finding.symptom)},
                       {"confirmed", finding.confirmed},
                       {"attempts", finding.attempts},
-                      {"result", finding.symptom.detail},
+                      {"result", finding.symptom.what},
                       {"recurrence", nullptr},
                       {"faults", ordered_json::array()},
                       {"topics", all.topics_of(finding)},
@@ -49,8 +49,8 @@ ordered_json explored_finding_json(Finding const& finding, Exploration const& al
         json["faults"].push_back(explored_fault_json(fault, all.context.space));
     if (auto const [hits, runs] = finding.recurrence; runs != 0)
         json["recurrence"] = {{"hits", hits}, {"runs", runs}};
-    if (finding.symptom.cause)
-        json["cause"] = cause_json(*finding.symptom.cause);
+    if (finding.symptom.attribution)
+        json["cause"] = cause_json(*finding.symptom.attribution);
     constexpr std::array others{"not-searched", "none-found", "found"};
     if (auto const& remedy = finding.remedy)
         json["remedy"] = {{"change", remedy->change},

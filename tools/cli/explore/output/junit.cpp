@@ -21,9 +21,9 @@ std::string exploration_junit(Exploration const& all)
                          fmt::format("{}: {}", name.title, category_summary(all, name.category)),
                          ""});
         for (Finding const& finding : all.findings)
-            if (finding.symptom.category == name.category) {
+            if (category_of(finding.symptom) == name.category) {
                 cases.back().text += finding_title(finding) + "\n" + finding_text(all, finding);
-                if (auto const& cause = finding.symptom.cause;
+                if (auto const& cause = finding.symptom.attribution;
                     cause && finding.is_failure() &&
                     cases.back().message.find(cause_title(*cause)) == std::string::npos)
                     cases.back().message += "; cause: " + cause_title(*cause);

@@ -84,8 +84,8 @@ std::set<std::string> topics_with_min_isr_1(Exploration const& all)
 
 std::string advice_without_remedy(Finding const& finding)
 {
-    Category const category = finding.symptom.category;
-    if (category == Category::invariant && !finding.symptom.cause)
+    Category const category = category_of(finding.symptom);
+    if (category == Category::invariant && !finding.symptom.attribution)
         return fmt::format("; to accept it, add {} to expect.allow", finding.symptom.name);
     if (finding.reduced.cluster.brokers.count == 1 && category != Category::invariant)
         return "; replication needs more than one broker";
@@ -103,7 +103,7 @@ std::vector<std::string> finding_cause_lines(Exploration const& all)
         std::set<std::string> titles;
         for (std::size_t const i : findings)
             titles.insert(finding_title(all.findings[i]));
-        if (auto const& cause = all.findings[findings.front()].symptom.cause)
+        if (auto const& cause = all.findings[findings.front()].symptom.attribution)
             lines.push_back(fmt::format("{}: {}", cause_title(*cause), fmt::join(titles, "; ")));
     }
     return lines;
@@ -136,7 +136,7 @@ std::string category_summary(Exploration const& all, Category category)
             : "";
     std::string unconfirmed;
     for (Finding const& finding : all.findings) {  // In ascending order of faults.
-        if (finding.symptom.category != category)
+        if (category_of(finding.symptom) != category)
             continue;
         std::string const count = counted(finding.faults.size(), "fault") + scope;
         if (finding.confirmed)
@@ -162,22 +162,22 @@ std::string finding_title(Finding const& finding)
     char const* note = " (allowed by the scenario)";
     if (!finding.confirmed)
         note = " (not confirmed)";
-    else if (finding.symptom.fails)
+    else if (fails_search(finding.symptom))
         note = "";
-    else if (finding.symptom.category == Category::unavailability)
+    else if (category_of(finding.symptom) == Category::unavailability)
         note = " (a failure only with --outage)";
-    else if (finding.symptom.category == Category::failed_sends)
+    else if (category_of(finding.symptom) == Category::failed_sends)
         note = " (a failure only with --no-failed-sends)";
-    return fmt::format("{} with {}{}", name_of(finding.symptom.category).title,
+    return fmt::format("{} with {}{}", name_of(category_of(finding.symptom)).title,
                        counted(finding.faults.size(), "fault"), note);
 }
 
 std::string confirmation_line(Finding const& finding)
 {
-    Symptom const& symptom = finding.symptom;
+    kafka::Finding const& symptom = finding.symptom;
     return sim::one_line(fmt::format("{}: {}: {}{}", finding.confirmed ? "confirmed" : "found",
-                                     finding_title(finding), symptom.detail,
-                                     symptom.cause ? "; cause: " + symptom.cause_name() : ""));
+                                     finding_title(finding), symptom.what,
+                                     symptom.attribution ? "; cause: " + symptom.cause : ""));
 }
 
 std::string recurrence_text(Finding const& finding)
@@ -226,7 +226,7 @@ std::string finding_text(Exploration const& all, Finding const& finding)
                          fmt::format("{}: {}", to_string(1_ms * (fault.at - sim::Instant{}).ms()),
                                      fault_text(fault)));
     text += wrapped_item("  result:   ",
-                         finding.symptom.detail +
+                         finding.symptom.what +
                              (finding.confirmed
                                   ? " (full scenario)"
                                   : fmt::format(" (reduced scenario only; {} on the full one)",
@@ -235,16 +235,16 @@ std::string finding_text(Exploration const& all, Finding const& finding)
     if (finding.confirmed && finding.full.run.seed != all.baseline.scenario.run.seed)
         text += fmt::format("  seed:     {}; these faults do not fail with every seed\n",
                             finding.full.run.seed);
-    if (auto const& cause = finding.symptom.cause) {
+    if (auto const& cause = finding.symptom.attribution) {
         text += wrapped_item("  cause:    ",
                              cause_title(*cause) + ". " + cause_description(cause->cause));
         if (std::string const others = other_causes_text(*cause); !others.empty())
             text += wrapped_item("            ", others);
-        if (finding.symptom.fails && can_be_allowed(cause->cause))
+        if (fails_search(finding.symptom) && can_be_allowed(cause->cause))
             text += "  allow:    " + allow_text(*cause) + "\n";
     }
     auto const on_real_kafka = [&](std::string const& file, kafka::Scenario const& scenario) {
-        return file.empty() || !finding.symptom.fails
+        return file.empty() || !fails_search(finding.symptom)
                    ? ""
                    : real_kafka_line("  on Kafka: ",
                                      "odradek run " + shell_word(file) + all.run_options, scenario);
@@ -255,7 +255,7 @@ std::string finding_text(Exploration const& all, Finding const& finding)
     PartitionClass const& origin = all.classes[finding.origin];
     text += wrapped_item("  aimed at: ", fmt::format("{}-{} ({})", origin.full.topic,
                                                      origin.full.partition, origin.description()));
-    bool const is_complete = !finding.symptom.internal_topic.empty() ||
+    bool const is_complete = !finding.symptom.partition.empty() ||
                              all.faults_covered() >= finding.faults.size() ||
                              finding.classes.size() == all.classes.size();
     text += wrapped_item("  at risk:  ", (is_complete ? "" : "at least ") +
@@ -410,7 +410,7 @@ std::string verdict_line(Exploration const& all, Paint const& paint)
     if (all.exit_code() != ExitCode::held)
         return paint.warning("INCONCLUSIVE") + "  no confirmed failure, but the search has gaps";
     bool const sends_fail = std::ranges::any_of(all.findings, [](Finding const& finding) {
-        return finding.confirmed && finding.symptom.category == Category::failed_sends;
+        return finding.confirmed && category_of(finding.symptom) == Category::failed_sends;
     });
     bool const spares_quorum =
         all.context.max_faults > 1 &&

@@ -34,7 +34,7 @@ std::string narrow_margin_gap(RunRecord const& run, Subject const& subject, Cont
     for (auto const& partition : run.result.availability.partitions)
         if (context.outage.stated && partition.name == subject.topic + "-0")
             compare(partition.outages.unwritable.longest, context.outage.longest);
-    for (kafka::ExpectationResult const& each : run.result.expectations)
+    for (kafka::Finding const& each : run.result.findings)
         if (each.measured && each.bound) {
             kafka::MetricBound const& bound = subject.scenario.expect.metrics[*each.bound];
             for (kafka::Bound const& limit : bound.bounds)
@@ -47,8 +47,9 @@ std::string narrow_margin_gap(RunRecord const& run, Subject const& subject, Cont
 std::string reduced_run_gap(RunRecord const& run, kafka::Expect const& expect)
 {
     for (kafka::Allow const& allow : expect.allow)
-        if (allow.max.value_or(0) > 0 && std::ranges::count(run.result.violations, allow.violation,
-                                                            &kafka::check::Violation::name) != 0)
+        if (allow.max.value_or(0) > 0 &&
+            find_named(run.result.findings, kafka::Finding::Source::violation, allow.violation) !=
+                nullptr)
             return fmt::format(
                 "{} occurs, and its allowed maximum cannot be verified with reduced traffic",
                 allow.violation);
@@ -73,12 +74,12 @@ OutageLimit outage_limit_for(Faults const& faults, OutageLimit limit)
 
 // Whether the symptom affects only the output topics of transforms. It is then ignored here,
 // because each output topic is searched in its own class, with its real placement.
-bool concerns_only_outputs(Symptom const& symptom, Subject const& subject)
+bool concerns_only_outputs(kafka::Finding const& symptom, Subject const& subject)
 {
-    return !symptom.partitions.empty() && symptom.internal_topic.empty() && symptom.cause &&
-           !is_known_bug(*symptom.cause) &&
-           std::ranges::all_of(symptom.partitions, [&](std::string const& partition) {
-               return subject.outputs.contains(kafka::topic_of_partition(partition));
+    return !symptom.shortfalls.empty() && symptom.partition.empty() && symptom.attribution &&
+           !is_known_bug(*symptom.attribution) &&
+           std::ranges::all_of(symptom.shortfalls, [&](kafka::Shortfall const& place) {
+               return subject.outputs.contains(kafka::topic_of_partition(place.partition));
            });
 }
 
@@ -165,16 +166,17 @@ void ClassSearch::run(std::vector<Branch>& branches, std::function<bool()> const
         RunRecord result = trial.finish();
         // A fault at startup can delay a client until the short traffic has ended.
         if (branch.faults.front().moment.startup)
-            for (kafka::Notice& notice : result.result.notices)
-                notice.expected = notice.expected || notice.name == "nothing-received" ||
-                                  notice.name == "workload-not-started";
+            for (kafka::Finding& notice : result.result.findings)
+                if (notice.is_notice() &&
+                    (notice.name == "nothing-received" || notice.name == "workload-not-started"))
+                    notice.allow();
         branch.symptoms = select_symptoms(result, {subject_.topic},
                                           outage_limit_for(branch.faults, context_.outage));
         if (!subject_.client_topic.empty())  // The class of the clients' topic reports the rest.
-            std::erase_if(branch.symptoms, [](Symptom const& symptom) {
-                return !symptom.fails || symptom.category == Category::unavailability;
+            std::erase_if(branch.symptoms, [](kafka::Finding const& symptom) {
+                return !fails_search(symptom) || category_of(symptom) == Category::unavailability;
             });
-        std::erase_if(branch.symptoms, [&](Symptom const& symptom) {
+        std::erase_if(branch.symptoms, [&](kafka::Finding const& symptom) {
             return concerns_only_outputs(symptom, subject_);
         });
         branch.accepted = accepted_in(result);
@@ -191,10 +193,10 @@ void ClassSearch::record(BranchPoint const& point, Branch const& branch)
     ++coverage_.runs;
     coverage_.events += branch.events;
     add_accepted(coverage_.accepted, branch.accepted);
-    for (Symptom const& symptom : branch.symptoms)
-        coverage_.seen.insert(symptom.category);
-    if (std::ranges::any_of(branch.symptoms, [](Symptom const& symptom) {
-            return symptom.fails && symptom.internal_topic.empty();
+    for (kafka::Finding const& symptom : branch.symptoms)
+        coverage_.seen.insert(category_of(symptom));
+    if (std::ranges::any_of(branch.symptoms, [](kafka::Finding const& symptom) {
+            return fails_search(symptom) && symptom.partition.empty();
         }))
         coverage_.has_failure = true;
     if (!branch.gap.empty() && coverage_.gap.empty()) {

@@ -33,7 +33,7 @@ struct Coverage {
 class ClassSearch {
 public:
     // Called in an order that does not depend on the number of jobs. False ends the search.
-    using Visitor = std::function<bool(Faults const&, std::vector<Symptom> const&)>;
+    using Visitor = std::function<bool(Faults const&, kafka::Findings const&)>;
 
     ClassSearch(Subject const& reduced, Context const& context, Coverage& coverage);
 
@@ -49,7 +49,7 @@ private:
     };
     struct Branch {
         Faults faults;
-        std::vector<Symptom> symptoms{};
+        kafka::Findings symptoms{};
         std::vector<State> moments{};  // The states in which a further fault could begin.
         std::string gap{};
         AcceptedFailures accepted{};

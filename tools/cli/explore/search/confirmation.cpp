@@ -57,7 +57,7 @@ void confirm_finding(Finding& finding, std::size_t origin, Faults const& faults,
     finding.reduced = with_faults(group.reduced.scenario, faults, all.context.space);
     // A failure can depend on the phase of a timer, so it is also tried a few seconds later.
     Moment const first = faults.front().moment;
-    unsigned samples = finding.symptom.fails && !first.startup ? 3 : 1;
+    unsigned samples = fails_search(finding.symptom) && !first.startup ? 3 : 1;
     if (first.kind == Moment::Kind::roll)
         samples = roll_samples;
     Faults sampled = faults;

@@ -48,13 +48,13 @@ void check_without_faults(Exploration& all, RunRecord run)
 // Adds the symptom to a matching finding or to a new one, and tries to confirm it. Classes with the
 // same durability settings share a finding. Returns whether the finding is confirmed.
 bool add_candidate(Exploration& all, std::size_t origin, Faults const& faults,
-                   Symptom const& symptom)
+                   kafka::Finding const& symptom)
 {
     auto known = std::ranges::find_if(all.findings, [&](Finding const& finding) {
         if (!finding.is_searched())
-            return finding.faults.empty() && finding.symptom.same_as(symptom);
-        return (finding.symptom.same_as(symptom) || finding.reduced_symptom.same_as(symptom)) &&
-               (symptom.category >= Category::invariant ||
+            return finding.faults.empty() && is_same(finding.symptom, symptom);
+        return (is_same(finding.symptom, symptom) || is_same(finding.reduced_symptom, symptom)) &&
+               (category_of(symptom) >= Category::invariant ||
                 all.classes[finding.origin].settings == all.classes[origin].settings) &&
                (finding.faults.size() == faults.size() ||
                 (finding.confirmed && finding.classes.contains(origin)));
@@ -64,7 +64,8 @@ bool add_candidate(Exploration& all, std::size_t origin, Faults const& faults,
     Finding& finding = known == all.findings.end() ? all.findings.emplace_back() : *known;
     bool const is_new_class = finding.classes.insert(origin).second;
     if (!finding.confirmed &&
-        (is_new_class || finding.attempts < max_confirmation_attempts / (symptom.fails ? 1 : 3))) {
+        (is_new_class ||
+         finding.attempts < max_confirmation_attempts / (fails_search(symptom) ? 1 : 3))) {
         finding.symptom = finding.reduced_symptom = symptom;
         confirm_finding(finding, origin, faults, all);
     }
@@ -129,11 +130,11 @@ void search_classes(Exploration& all)
         for (std::size_t const i : order) {
             if (ended.contains(i) || cover_by_wider_class(all, i, count))
                 continue;
-            auto const visit = [&](Faults const& faults, std::vector<Symptom> const& symptoms) {
-                for (Symptom const& symptom : symptoms)
+            auto const visit = [&](Faults const& faults, kafka::Findings const& symptoms) {
+                for (kafka::Finding const& symptom : symptoms)
                     if (add_candidate(all, i, faults, symptom) &&
-                        (symptom.category == Category::loss ||
-                         symptom.internal_topic == all.classes[i].full.topic) &&
+                        (category_of(symptom) == Category::loss ||
+                         symptom.topic() == all.classes[i].full.topic) &&
                         !all.context.keep_going)
                         ended.insert(i);
                 return !ended.contains(i) || count == 1;
@@ -148,22 +149,21 @@ void search_classes(Exploration& all)
 // cause, in at least the same topics, and with no more faults.
 bool is_covered_by(Finding const& finding, Finding const& other, Exploration const& all)
 {
-    Symptom const& symptom = finding.symptom;
+    kafka::Finding const& symptom = finding.symptom;
     if (&other == &finding || !other.is_failure() || other.faults.size() > finding.faults.size())
         return false;
-    bool const is_side_effect = symptom.cause &&
-                                symptom.cause_name() == other.symptom.cause_name() &&
-                                (!finding.confirmed || (symptom.category == Category::invariant &&
-                                                        other.symptom.category < symptom.category &&
-                                                        symptom.internal_topic.empty()));
-    if (!is_side_effect && !symptom.same_as(other.symptom))
+    bool const is_side_effect =
+        symptom.attribution && symptom.cause == other.symptom.cause &&
+        (!finding.confirmed ||
+         (category_of(symptom) == Category::invariant &&
+          category_of(other.symptom) < category_of(symptom) && symptom.partition.empty()));
+    if (!is_side_effect && !is_same(symptom, other.symptom))
         return false;
     std::set<std::string> topics = all.topics_of(finding);
     std::erase_if(topics, is_kafka_topic);
     // Only findings of the search get a remedy, so one from the file's timeline cannot replace
     // them.
-    if (finding.confirmed && finding.is_searched() && !is_side_effect &&
-        symptom.internal_topic.empty())
+    if (finding.confirmed && finding.is_searched() && !is_side_effect && symptom.partition.empty())
         return other.is_searched() && std::ranges::includes(other.classes, finding.classes);
     return std::ranges::includes(all.topics_of(other), topics);
 }
@@ -175,7 +175,7 @@ void add_other_failures(Exploration& all)
         if (auto const other = std::exchange(all.findings[i].other_failure, std::nullopt);
             other && std::ranges::none_of(all.findings, [&](Finding const& known) {
                 return known.is_failure() && known.faults.size() <= other->second.size() &&
-                       (known.symptom.category == Category::loss ||
+                       (category_of(known.symptom) == Category::loss ||
                         !all.loses_records(other->first.run));
             }))
             all.add_failures(other->first, other->second);
@@ -189,14 +189,16 @@ void confirm_remaining_failures(Exploration& all)
         }))
         return;
     for (Finding& finding : all.findings)
-        if (finding.symptom.fails && !finding.race && confirm_with_other_seeds(finding, all))
+        if (fails_search(finding.symptom) && !finding.race &&
+            confirm_with_other_seeds(finding, all))
             return;
 }
 
 void sort_findings(Exploration& all)
 {
     std::ranges::stable_sort(all.findings, {}, [](Finding const& finding) {
-        return std::tuple{finding.symptom.category, finding.faults.size(), !finding.is_searched()};
+        return std::tuple{category_of(finding.symptom), finding.faults.size(),
+                          !finding.is_searched()};
     });
 }
 
@@ -204,8 +206,8 @@ void remove_repeated_findings(Exploration& all)
 {
     // Faults in a row can outlast any delivery timeout by a moment.
     std::erase_if(all.findings, [](Finding const& finding) {
-        return finding.symptom.category == Category::failed_sends && !finding.symptom.fails &&
-               !finding.confirmed && finding.faults.size() > 1;
+        return category_of(finding.symptom) == Category::failed_sends &&
+               !fails_search(finding.symptom) && !finding.confirmed && finding.faults.size() > 1;
     });
     sort_findings(all);
     for (std::size_t i = all.findings.size(); i-- > 0;)
@@ -254,11 +256,11 @@ void collect_gaps(Exploration& all)
                                "min.insync.replicas=2, or allow the cause min-insync-replicas-1");
     }
     for (Finding const& finding : all.findings)
-        if (!finding.confirmed && finding.symptom.fails) {
+        if (!finding.confirmed && fails_search(finding.symptom)) {
             std::string const reason = inconclusive_reason(finding.full.run);
             all.gaps.push_back(fmt::format(
                 "a finding ({}, {}) was not confirmed on the full scenario{}",
-                name_of(finding.symptom.category).key, counted(finding.faults.size(), "fault"),
+                name_of(category_of(finding.symptom)).key, counted(finding.faults.size(), "fault"),
                 reason.empty() ? "" : ": " + reason));
         }
     all.gaps.erase(std::unique(all.gaps.begin(), all.gaps.end()), all.gaps.end());
@@ -311,9 +313,9 @@ void analyze_findings(Exploration& all)
             }
         for (Finding& finding : all.findings)
             // Several faults in a row make sends fail with any settings.
-            if (finding.confirmed && !finding.symptom.cause &&
-                (finding.symptom.fails ||
-                 (finding.symptom.occurs_in != nullptr && finding.faults.size() == 1)))
+            if (finding.confirmed && !finding.symptom.attribution &&
+                (fails_search(finding.symptom) ||
+                 (is_effect(finding.symptom) && finding.faults.size() == 1)))
                 find_setting_cause(finding, all);
     });
 }
@@ -362,15 +364,15 @@ RunRecord survey_cluster(Exploration& all)
 
 bool work_fails_without_faults(RunRecord const& run)
 {
-    for (std::size_t i = 0; i < run.result.violations.size(); ++i)
-        if (run.result.violations[i].name == "work-mostly-fails" && !run.result.expected[i])
-            return true;
-    return std::ranges::any_of(run.result.notices, [](kafka::Notice const& notice) {
-        return notice.name == "not-recovered" && !notice.expected;
+    return std::ranges::any_of(run.result.findings, [](kafka::Finding const& finding) {
+        return !finding.is_allowed() &&
+               ((finding.is_violation() && finding.name == "work-mostly-fails") ||
+                (finding.is_notice() && finding.name == "not-recovered"));
     });
 }
 
-Finding Exploration::candidate(std::size_t origin, Faults const& faults, Symptom const& symptom,
+Finding Exploration::candidate(std::size_t origin, Faults const& faults,
+                               kafka::Finding const& symptom,
                                std::optional<RaceTiming> const& race) const
 {
     Finding finding;
@@ -393,8 +395,8 @@ void Exploration::measure(Finding& finding) const
 void Exploration::add_failures(Reproduction const& full, Faults const& faults)
 {
     add_accepted(accepted, accepted_in(full.run));
-    for (Symptom const& symptom : select_symptoms(full.run, user_topics(), context.outage))
-        if (symptom.fails) {
+    for (kafka::Finding const& symptom : select_symptoms(full.run, user_topics(), context.outage))
+        if (fails_search(symptom)) {
             Finding& finding = findings.emplace_back();
             finding.symptom = symptom;
             finding.faults = faults;
@@ -409,8 +411,8 @@ std::map<std::string, std::vector<std::size_t>> Exploration::findings_by_cause()
 {
     std::map<std::string, std::vector<std::size_t>> groups;
     for (std::size_t i = 0; i < findings.size(); ++i)
-        if (auto const& cause = findings[i].symptom.cause; cause && !cause->cause.allowed)
-            groups[findings[i].symptom.cause_name()].push_back(i);
+        if (auto const& cause = findings[i].symptom.attribution; cause && !cause->cause.allowed)
+            groups[findings[i].symptom.cause].push_back(i);
     return groups;
 }
 
@@ -430,17 +432,17 @@ std::set<std::string> Exploration::user_topics() const
 bool Exploration::loses_records(RunRecord const& run) const
 {
     return std::ranges::count(select_symptoms(run, user_topics(), context.outage), Category::loss,
-                              &Symptom::category) != 0;
+                              category_of) != 0;
 }
 
 std::set<std::string> Exploration::topics_of(Finding const& finding) const
 {
-    if (!finding.symptom.internal_topic.empty())
-        return {finding.symptom.internal_topic};
+    if (!finding.symptom.partition.empty())
+        return {finding.symptom.topic()};
     std::set<std::string> topics;
     if (!finding.is_searched())
-        for (std::string const& partition : finding.symptom.partitions)
-            topics.insert(kafka::topic_of_partition(partition));
+        for (kafka::Shortfall const& place : finding.symptom.shortfalls)
+            topics.insert(kafka::topic_of_partition(place.partition));
     for (std::size_t const i : finding.classes)
         topics.insert(classes[i].topics.begin(), classes[i].topics.end());
     return topics;
@@ -448,11 +450,11 @@ std::set<std::string> Exploration::topics_of(Finding const& finding) const
 
 std::size_t Exploration::partitions_of(Finding const& finding) const
 {
-    if (auto const topic = placement.internal.find(finding.symptom.internal_topic);
+    if (auto const topic = placement.internal.find(finding.symptom.topic());
         topic != placement.internal.end())
         return topic->second.partitions.size();
     if (!finding.is_searched())
-        return finding.symptom.partitions.size();
+        return finding.symptom.shortfalls.size();
     std::size_t count = 0;
     for (std::size_t const i : finding.classes)
         count += classes[i].partitions;

@@ -33,8 +33,8 @@ struct Remedy {
 };
 
 struct Finding {
-    Symptom symptom;
-    Symptom reduced_symptom;
+    kafka::Finding symptom;
+    kafka::Finding reduced_symptom;
     std::size_t origin{0};  // The class that the faults are aimed at.
     // The classes that show the same symptom with the same number of faults. For a loss, duplicates
     // or an outage, only classes with the durability settings of `origin` are grouped.
@@ -56,7 +56,7 @@ struct Finding {
     std::string file;
     std::string reduced_file;
 
-    bool is_failure() const { return confirmed && symptom.fails; }
+    bool is_failure() const { return confirmed && fails_search(symptom); }
     // False if only the full scenario has shown it, as with the timeline of the file.
     bool is_searched() const { return !reduced_faults.empty(); }
 };
@@ -74,7 +74,7 @@ struct Exploration {
     std::string run_options;        // Needed to run the saved scenarios.
 
     // An unconfirmed finding in the reduced scenario of a class.
-    Finding candidate(std::size_t origin, Faults const& faults, Symptom const& symptom,
+    Finding candidate(std::size_t origin, Faults const& faults, kafka::Finding const& symptom,
                       std::optional<RaceTiming> const& race = {}) const;
     void measure(Finding& finding) const;  // Sets its recurrence.
     // Records a run of the full scenario that was not aimed at a class.

@@ -111,9 +111,9 @@ std::optional<kafka::Scenario> run_operations(Exploration& all)
 void merge_search_after_operations(Exploration& all, Exploration after)
 {
     std::erase_if(after.findings, [&](Finding const& finding) {
-        return !finding.symptom.fails &&
+        return !fails_search(finding.symptom) &&
                std::ranges::any_of(all.findings, [&](Finding const& known) {
-                   return known.symptom.same_as(finding.symptom) &&
+                   return is_same(known.symptom, finding.symptom) &&
                           known.faults.size() <= finding.faults.size();
                });
     });

@@ -151,6 +151,9 @@ void run_own_timeline(Exploration& all)
     if (std::string const reason = inconclusive_reason(run);
         !reason.empty() && (steps.size() == timeline.size() || !run.result.records))
         all.gaps.push_back("the run of the timeline is inconclusive: " + reason);
+    if (steps.size() == timeline.size())
+        for (kafka::Finding const& doubt : kafka::never_reached(std::array{&run.result.findings}))
+            all.gaps.push_back(doubt.what);
     all.add_failures({std::move(scenario), run}, faults);
 }
 

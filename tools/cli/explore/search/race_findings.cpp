@@ -24,15 +24,16 @@ void check_quorum_placement(Exploration& all)
 static void search_races_of_class(Exploration& all, std::size_t origin)
 {
     std::size_t const first = all.findings.size();
-    auto const visit = [&](RaceTiming const& race, Faults const& faults, Symptom const& symptom) {
+    auto const visit = [&](RaceTiming const& race, Faults const& faults,
+                           kafka::Finding const& symptom) {
         if (std::ranges::any_of(all.findings, [&](Finding const& known) {
-                return (known.confirmed || known.race) && known.reduced_symptom.repeats(symptom) &&
+                return (known.confirmed || known.race) && repeats(known.reduced_symptom, symptom) &&
                        known.classes.contains(origin) && known.faults.size() <= faults.size();
             }))
             return true;
         Finding& finding = all.findings.emplace_back(all.candidate(origin, faults, symptom, race));
         for (std::size_t i = 0; i < all.classes.size(); ++i)
-            if (symptom.loses_metadata() ||
+            if (loses_metadata(symptom) ||
                 (!all.classes[i].is_internal() &&
                  all.classes[i].settings == all.classes[origin].settings))
                 finding.classes.insert(i);
@@ -60,7 +61,7 @@ void search_races(Exploration& all)
         bool const is_decided = std::ranges::any_of(all.findings, [&](Finding const& finding) {
             return finding.is_failure() &&
                    (!all.context.keep_going ||
-                    (all.race_runs != 0 && finding.symptom.category == Category::loss &&
+                    (all.race_runs != 0 && category_of(finding.symptom) == Category::loss &&
                      finding.faults.size() <= 2 && finding.classes.contains(origin)));
         });
         if (!is_decided)

@@ -19,14 +19,14 @@ constexpr std::size_t max_faults_to_recheck = 2;
 constexpr std::size_t max_counterexamples = 3;
 
 // Whether a symptom of the changed scenario shows that the change is not enough.
-bool defeats_remedy(Symptom const& symptom, Finding const& finding)
+bool defeats_remedy(kafka::Finding const& symptom, Finding const& finding)
 {
-    Category const category = finding.symptom.category;
-    return symptom.same_as(finding.symptom) || symptom.same_as(finding.reduced_symptom) ||
-           (category == Category::loss && symptom.category == category) ||
+    Category const category = category_of(finding.symptom);
+    return is_same(symptom, finding.symptom) || is_same(symptom, finding.reduced_symptom) ||
+           (category == Category::loss && category_of(symptom) == category) ||
            // Retries without idempotence exchange one for the other.
-           (category == Category::failed_sends && symptom.category == Category::duplicates &&
-            symptom.fails);
+           (category == Category::failed_sends && category_of(symptom) == Category::duplicates &&
+            fails_search(symptom));
 }
 
 // Nothing if the faults still cause the finding, or cause a new violation.
@@ -42,16 +42,14 @@ std::optional<Remedy> run_if_prevented(Subject const& changed, Finding const& fi
         return {};
     Remedy remedy{{}, std::move(result.scenario)};
     kafka::RunResult const& after = result.run.result;
-    for (std::size_t i = 0; i < after.violations.size(); ++i)
-        if (!after.expected[i])
-            remedy.remaining.insert(after.violations[i].name);
-    for (std::string const& name : remedy.remaining)
-        if (std::ranges::count(finding.full.run.result.violations, name,
-                               &kafka::check::Violation::name) == 0)
+    for (kafka::Finding const& left : after.findings) {
+        bool const is_violated = left.is_violation() && !left.is_allowed();
+        if (is_violated &&
+            find_named(finding.full.run.result.findings, left.source, left.name) == nullptr)
             return {};
-    for (kafka::ExpectationResult const& expectation : after.expectations)
-        if (!expectation.held)
-            remedy.remaining.insert(expectation.name);
+        if (is_violated || left.is_unmet())
+            remedy.remaining.insert(left.name);
+    }
     return remedy;
 }
 
@@ -67,7 +65,7 @@ bool matches_unaffected_class(Subject const& reduced, Finding const& finding,
         Coverage const& coverage = all.coverage[i];
         Subject const& searched = all.classes[i].reduced;
         if (coverage.faults >= finding.faults.size() && coverage.gap.empty() &&
-            !coverage.seen.contains(finding.symptom.category) &&
+            !coverage.seen.contains(category_of(finding.symptom)) &&
             searched.scenario.cluster.config == reduced.scenario.cluster.config &&
             searched.scenario.cluster.features == reduced.scenario.cluster.features &&
             (key(searched) == key(reduced) ||
@@ -145,10 +143,10 @@ private:
         return !is_defeated_by(select_symptoms(run, {reduced.topic}, context.outage));
     }
 
-    bool is_defeated_by(std::vector<Symptom> const& symptoms) const
+    bool is_defeated_by(kafka::Findings const& symptoms) const
     {
         return std::ranges::any_of(
-            symptoms, [&](Symptom const& one) { return defeats_remedy(one, finding_); });
+            symptoms, [&](kafka::Finding const& one) { return defeats_remedy(one, finding_); });
     }
 
     bool cures(ChangeSet const& changes)
@@ -197,7 +195,7 @@ private:
             return Remedy::Others::not_searched;
         if (matches_unaffected_class(reduced, finding_, all_))
             return Remedy::Others::none_found;
-        if (finding_.faults.size() > (finding_.symptom.fails ? max_faults_to_recheck : 1))
+        if (finding_.faults.size() > (fails_search(finding_.symptom) ? max_faults_to_recheck : 1))
             return Remedy::Others::not_searched;
         // A search of the changed scenario would not aim at this topic either.
         if (all_.context.shortcuts && !reduced.client_topic.empty() &&
@@ -207,7 +205,7 @@ private:
         context.max_faults = static_cast<unsigned>(finding_.faults.size());
         Coverage coverage;
         ClassSearch search{reduced, context, coverage};
-        auto const visit = [&](Faults const& faults, std::vector<Symptom> const& symptoms) {
+        auto const visit = [&](Faults const& faults, kafka::Findings const& symptoms) {
             if (!is_defeated_by(symptoms))
                 return true;
             examples_.push_back(faults);

@@ -43,9 +43,9 @@ std::set<std::string> unrelated_places(Finding const& finding, Exploration const
 bool can_be_remedy(SafeSetting const& setting, Finding const& finding)
 {
     if (setting.key == "kraft.version")
-        return finding.symptom.loses_metadata();
+        return loses_metadata(finding.symptom);
     if (setting.key == broker_flush_key && setting.tier == SafeSetting::Tier::further)
-        return finding.symptom.breaks_guarantee() &&
+        return breaks_guarantee(finding.symptom) &&
                std::ranges::count(finding.faults, FaultKind::power_loss, &Fault::kind) != 0;
     // The faults name servers and racks, so those stay.
     return setting.tier != SafeSetting::Tier::application &&

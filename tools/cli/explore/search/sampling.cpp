@@ -28,7 +28,7 @@ void run_sample(Sample& sample, Subject const& reduced, Context const& context)
     for (NearMiss const miss : sample.near_misses)
         if (miss == NearMiss::uninformed_vote
                 ? sample.accepted.contains("metadata-quorum-data-lost") ||
-                      std::ranges::any_of(sample.symptoms, &Symptom::loses_metadata)
+                      std::ranges::any_of(sample.symptoms, loses_metadata)
                 : run.result.records && run.result.records->lost != 0)
             sample.losses.insert(miss);
     sample.events = counter.events();
@@ -50,14 +50,14 @@ bool run_samples(Subject const& reduced, std::vector<Sample> samples, Context co
     return !stop;
 }
 
-Recurrence measure_recurrence(Symptom const& symptom, Faults const& faults, Subject reduced,
+Recurrence measure_recurrence(kafka::Finding const& symptom, Faults const& faults, Subject reduced,
                               Context const& context, std::optional<unsigned> runs)
 {
     constexpr unsigned batch = 20;
-    unsigned const max_runs = runs.value_or(symptom.fails ? 200 : batch);
+    unsigned const max_runs = runs.value_or(fails_search(symptom) ? 200 : batch);
     constexpr unsigned enough_hits = 4;  // Twice the rate of 1 in 100, even with all runs.
     // These symptoms show early, but a client that they leave stuck would prolong every run.
-    if (kafka::Run& run = reduced.scenario.run; symptom.category < Category::invariant)
+    if (kafka::Run& run = reduced.scenario.run; category_of(symptom) < Category::invariant)
         run.max_settle_extension = std::min(run.max_settle_extension, 30_s);
     std::vector<Sample> samples;
     for (std::size_t i = 0; i < max_runs + 2 * batch; ++i)  // Inconclusive runs are replaced.
@@ -66,7 +66,7 @@ Recurrence measure_recurrence(Symptom const& symptom, Faults const& faults, Subj
     Recurrence result;
     run_samples(reduced, std::move(samples), context, [&](std::size_t, Sample const& sample) {
         bool const is_hit = std::ranges::any_of(
-            sample.symptoms, [&](Symptom const& found) { return found.repeats(symptom); });
+            sample.symptoms, [&](kafka::Finding const& found) { return repeats(found, symptom); });
         result.hits += is_hit ? 1 : 0;
         result.runs += is_hit || sample.gap.empty() ? 1 : 0;
         return result.runs < max_runs &&

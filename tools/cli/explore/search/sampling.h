@@ -17,7 +17,7 @@ struct Sample {
     Faults faults;
     std::uint64_t seed{0};
 
-    std::vector<Symptom> symptoms{};
+    kafka::Findings symptoms{};
     AcceptedFailures accepted{};
     std::string gap{};
     std::set<NearMiss> near_misses{};
@@ -32,7 +32,7 @@ bool run_samples(Subject const& reduced, std::vector<Sample> samples, Context co
 
 // Counts the runs with random seeds and timings that have the symptom. Without `runs`, it stops
 // early if the symptom is frequent, or is no failure.
-Recurrence measure_recurrence(Symptom const& symptom, Faults const& faults, Subject reduced,
+Recurrence measure_recurrence(kafka::Finding const& symptom, Faults const& faults, Subject reduced,
                               Context const& context, std::optional<unsigned> runs = {});
 
 }  // namespace odradek::cli::explore

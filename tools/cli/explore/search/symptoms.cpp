@@ -28,116 +28,157 @@ bool belongs_to_topics(std::string const& partition, std::set<std::string> const
 }
 
 // Lost commits and transaction states show only in the partitions of the user's topics.
-std::string internal_topic_behind(Symptom const& symptom, kafka::Finding const& violation)
+std::string internal_topic_behind(kafka::Finding const& symptom, kafka::Finding const& violation)
 {
     if (is_kafka_topic(violation.topic()))
         return violation.topic();
-    if (std::string topic = internal_topic_of_cause(symptom.cause_name()); !topic.empty())
+    if (std::string topic = internal_topic_of_cause(symptom.cause); !topic.empty())
         return topic;
-    bool const lost_commit = violation.name == "committed-offset-monotonic" && symptom.cause &&
-                             !is_known_bug(*symptom.cause);
+    bool const lost_commit = violation.name == "committed-offset-monotonic" &&
+                             symptom.attribution && !is_known_bug(*symptom.attribution);
     return lost_commit ? "__consumer_offsets" : "";
 }
 
-// One symptom for each category and cause.
-std::vector<Symptom> violation_symptoms(kafka::Findings const& findings, std::uint64_t lost,
-                                        std::set<std::string> const& topics)
+kafka::Finding new_symptom(kafka::FindingKind kind, Source source, bool fails,
+                           std::string name = {}, std::string text = {})
 {
-    std::map<std::tuple<Category, bool, std::string>, std::pair<Symptom, std::uint64_t>> groups;
+    kafka::Finding symptom(kind, source, std::move(name), std::move(text));
+    symptom.count = 0;
+    symptom.acceptance = fails ? kafka::Acceptance::none : kafka::Acceptance::allowed;
+    return symptom;
+}
+
+void copy_cause(kafka::Finding const& from, kafka::Finding& to)
+{
+    to.attribution = from.attribution;
+    to.cause = from.attribution ? from.cause : "";
+}
+
+// One symptom for each category and cause.
+kafka::Findings violation_symptoms(kafka::Findings const& findings, std::uint64_t lost,
+                                   std::set<std::string> const& topics)
+{
+    using Kind = kafka::FindingKind;
+    std::map<std::tuple<Kind, bool, std::string>, kafka::Finding> groups;
     for (kafka::Finding const& violation : findings) {
-        if (violation.source != Source::violation &&
-            !(violation.source == Source::balance && kafka::fails_run(violation)))
+        if (!violation.is_violation() &&
+            !(violation.is_measured() && violation.acceptance == kafka::Acceptance::none &&
+              row_of(violation.kind).explore == kafka::Fails::always))
             continue;
         std::string const& partition = violation.partition;
-        Symptom found{Category::invariant, !violation.is_allowed()};
+        bool const fails = !violation.is_allowed();
+        kafka::Finding found = new_symptom(Kind::guarantee, Source::violation, fails);
         if (belongs_to_topics(partition, topics) && violation.name == "duplicate")
-            found.category = Category::duplicates;
-        else if (!found.fails)
+            found.kind = Kind::duplicates;
+        else if (!fails)
             continue;
         else if (belongs_to_topics(partition, topics) && is_loss_invariant(violation.name) &&
                  lost != 0)
-            found.category = Category::loss;
-        if (violation.attribution && (found.fails || violation.attribution->accepted))
-            found.cause = *violation.attribution;
-        auto& [symptom, count] =
-            groups.try_emplace({found.category, found.fails, found.cause_name()}, found, 0)
-                .first->second;
-        count += violation.count;
-        if (!partition.empty())
-            symptom.partitions.insert(partition);
-        if (symptom.internal_topic.empty())
-            symptom.internal_topic = internal_topic_behind(found, violation);
-        if (found.category == Category::loss) {
-            symptom.detail = counted(std::min(count, lost), "acknowledged record") + " lost";
-        } else if (found.category == Category::duplicates) {
-            symptom.detail = counted(count, "record") + " duplicated";
+            found.kind = Kind::lost;
+        if (violation.attribution && (fails || violation.attribution->accepted))
+            copy_cause(violation, found);
+        kafka::Finding& symptom =
+            groups.try_emplace({found.kind, fails, found.cause}, found).first->second;
+        symptom.count += violation.count;
+        if (!partition.empty() &&
+            !std::ranges::contains(symptom.shortfalls, partition, &kafka::Shortfall::partition))
+            symptom.shortfalls.push_back({partition, {}});
+        if (std::string const topic = internal_topic_behind(found, violation);
+            symptom.partition.empty() && !topic.empty())
+            symptom.partition = topic + "-0";
+        if (found.kind == Kind::lost) {
+            symptom.what = counted(std::min(symptom.count, lost), "acknowledged record") + " lost";
+        } else if (found.kind == Kind::duplicates) {
+            symptom.what = counted(symptom.count, "record") + " duplicated";
         } else if (symptom.name.empty() || violation.name < symptom.name) {
             symptom.name = violation.name;
-            symptom.detail = violation.name + ": " + violation.what;
-            symptom.cause = found.cause;
+            symptom.what = violation.name + ": " + violation.what;
+            copy_cause(found, symptom);
         }
     }
-    std::vector<Symptom> symptoms;
-    for (auto const& [key, group] : groups) {
-        Symptom const& symptom = group.first;
-        // A loss violates several other invariants, which are not findings of their own.
-        bool const follows_loss =
-            symptom.cause ? groups.contains({Category::loss, true, symptom.cause_name()})
-                          : std::get<Category>(groups.begin()->first) == Category::loss;
-        if (symptom.category != Category::invariant || !follows_loss)
+    kafka::Findings symptoms;
+    for (auto const& [key, symptom] : groups)
+        // The losses come first. Without a cause, a violation is taken for an effect of any loss.
+        if (symptom.kind != Kind::guarantee ||
+            std::ranges::none_of(symptoms, [&](kafka::Finding const& loss) {
+                return loss.kind == Kind::lost &&
+                       (symptom.cause.empty() || follows_from(symptom, loss));
+            }))
             symptoms.push_back(symptom);
-    }
     return symptoms;
 }
 
-// A transform's failed sends are harmless, because it processes its input again.
-bool is_abandoned_send(kafka::Finding const& finding)
-{
-    return kafka::is_send_error(finding) && !finding.is_harmless();
-}
-
-bool is_dropped_job(kafka::Finding const& finding)
-{
-    return finding.kind == kafka::FindingKind::dropped_jobs && !finding.is_harmless();
-}
-
-void add_failed_sends(std::vector<Symptom>& symptoms, kafka::Findings const& findings,
-                      OutageLimit limit)
+void add_failed_sends(kafka::Findings& symptoms, kafka::Findings const& findings, OutageLimit limit)
 {
     std::map<std::string, std::uint64_t> errors;
     for (kafka::Finding const& finding : findings)
-        if (is_abandoned_send(finding))
+        if (is_failed_work(finding) && finding.kind == kafka::FindingKind::failed_sends)
             errors[finding.name] += finding.count;
     std::vector<std::string> parts;
     for (auto const& [error, count] : errors)
         parts.push_back(fmt::format("{} failed with {}", counted(count, "send"), error));
     if (!parts.empty())
-        symptoms.push_back({.category = Category::failed_sends,
-                            .fails = limit.forbids_failed_sends,
-                            .detail = fmt::to_string(fmt::join(parts, ", ")),
-                            .occurs_in = [](kafka::RunResult const& rerun) {
-                                return std::ranges::any_of(rerun.balance, is_abandoned_send);
-                            }});
+        symptoms.push_back(new_symptom(kafka::FindingKind::failed_sends, Source::balance,
+                                       limit.forbids_failed_sends, "",
+                                       fmt::to_string(fmt::join(parts, ", "))));
 }
 
-void add_dropped_records(std::vector<Symptom>& symptoms, kafka::Findings const& findings)
+void add_dropped_records(kafka::Findings& symptoms, kafka::Findings const& findings)
 {
-    if (auto const dropped = std::ranges::find_if(findings, is_dropped_job);
-        dropped != findings.end())
-        symptoms.push_back({.category = Category::bound,
-                            .name = dropped->name,
-                            .detail = dropped->sentence(),
-                            .occurs_in = [](kafka::RunResult const& rerun) {
-                                return std::ranges::any_of(rerun.balance, is_dropped_job);
-                            }});
-}
-
-bool is_unmet_expectation(kafka::Finding const& finding)
-{
-    return finding.is_expectation() || finding.source == Source::count_limit;
+    for (kafka::Finding const& finding : findings)
+        if (is_failed_work(finding) && finding.kind == kafka::FindingKind::dropped_jobs)
+            return symptoms.push_back(
+                new_symptom(finding.kind, Source::balance, true, finding.name, finding.sentence()));
 }
 
 }  // namespace
+
+Category category_of(kafka::Finding const& symptom)
+{
+    switch (symptom.kind) {
+    case kafka::FindingKind::lost:
+        return Category::loss;
+    case kafka::FindingKind::duplicates:
+        return Category::duplicates;
+    case kafka::FindingKind::blocked_writes:
+        return Category::unavailability;
+    case kafka::FindingKind::bound:
+    case kafka::FindingKind::dropped_jobs:
+        return Category::bound;
+    case kafka::FindingKind::failed_sends:
+        return Category::failed_sends;
+    default:
+        return Category::invariant;
+    }
+}
+
+bool loses_metadata(kafka::Finding const& symptom)
+{
+    return symptom.cause == "metadata-quorum-data-lost" || symptom.cause == "zookeeper-data-lost";
+}
+
+bool breaks_guarantee(kafka::Finding const& symptom)
+{
+    return fails_search(symptom) && (symptom.is_violation() || loses_metadata(symptom));
+}
+
+bool repeats(kafka::Finding const& symptom, kafka::Finding const& earlier)
+{
+    return is_same(symptom, earlier) ||
+           (fails_search(symptom) &&
+            (loses_metadata(symptom)
+                 ? symptom.cause == earlier.cause
+                 : symptom.kind == kafka::FindingKind::lost && follows_from(earlier, symptom)));
+}
+
+// An outage has its own limit. Of the failed sends, only those count whose callback had an error.
+bool is_failed_work(kafka::Finding const& finding)
+{
+    return finding.is_measured() && !finding.is_harmless() &&
+           row_of(finding.kind).explore == kafka::Fails::on_request &&
+           finding.kind != kafka::FindingKind::blocked_writes &&
+           (finding.kind != kafka::FindingKind::failed_sends || kafka::is_send_error(finding));
+}
 
 std::string internal_topic_of_cause(std::string const& cause)
 {
@@ -154,18 +195,17 @@ std::string internal_topic_of_cause(std::string const& cause)
 AcceptedFailures accepted_in(RunRecord const& run)
 {
     AcceptedFailures accepted;
-    for (std::size_t i = 0; i < run.result.violations.size(); ++i)
-        if (auto const* const found = find_cause(run, i);
-            run.result.expected[i] && (found == nullptr || !found->accepted))
-            accepted[run.result.violations[i].name] = {{}, {run.result.violations[i].name}, 1};
-    for (kafka::explain::Attribution const& found : run.causes.value_or(Attributions{}))
-        for (kafka::explain::Cause const& cause : found.causes())
-            if (found.accepted) {
+    for (kafka::Finding const& finding : run.result.findings)
+        if (finding.attribution && finding.attribution->accepted) {
+            for (kafka::explain::Cause const& cause : finding.attribution->causes()) {
                 AcceptedFailure& failure = accepted[cause.name];
                 failure.cause = cause;
-                failure.violations.insert(found.invariant);
+                failure.violations.insert(finding.name);
                 failure.runs = 1;
             }
+        } else if (finding.is_violation() && finding.is_allowed()) {
+            accepted[finding.name] = {{}, {finding.name}, 1};
+        }
     return accepted;
 }
 
@@ -178,14 +218,14 @@ void add_accepted(AcceptedFailures& total, AcceptedFailures const& more)
         }
 }
 
-std::vector<Symptom> select_symptoms(RunRecord const& run, std::set<std::string> const& topics,
-                                     OutageLimit limit)
+kafka::Findings select_symptoms(RunRecord const& run, std::set<std::string> const& topics,
+                                OutageLimit limit)
 {
     if (!run.result.records)
         return {};
     kafka::Findings const findings = findings_of(run);
-    std::vector<Symptom> symptoms = violation_symptoms(findings, run.result.records->lost, topics);
-    bool const has_violation = std::ranges::any_of(symptoms, &Symptom::fails);
+    kafka::Findings symptoms = violation_symptoms(findings, run.result.records->lost, topics);
+    bool const has_violation = std::ranges::any_of(symptoms, fails_search);
     std::string partition;
     for (kafka::Finding const& finding : findings)
         if (finding.kind == kafka::FindingKind::blocked_writes &&
@@ -194,17 +234,17 @@ std::vector<Symptom> select_symptoms(RunRecord const& run, std::set<std::string>
             partition = finding.partition;
         }
     if (!partition.empty())
-        symptoms.push_back({Category::unavailability, limit.stated, "",
-                            fmt::format("{} unavailable for acks=all writes for {}", partition,
-                                        to_string(100_ms * (limit.longest / 100_ms)))});
+        symptoms.push_back(
+            new_symptom(kafka::FindingKind::blocked_writes, Source::balance, limit.stated, "",
+                        fmt::format("{} unavailable for acks=all writes for {}", partition,
+                                    to_string(100_ms * (limit.longest / 100_ms)))));
     for (kafka::Finding const& unmet : findings) {
         // A metric without a measurement is already listed as a gap in the coverage.
-        if (!is_unmet_expectation(unmet) ||
-            (unmet.source == Source::bound ? !unmet.measured : has_violation))
+        if (!unmet.is_unmet() || (unmet.source == Source::bound ? !unmet.measured : has_violation))
             continue;
-        symptoms.push_back({Category::bound, true, unmet.name, unmet.name + ": " + unmet.what});
-        if (unmet.attribution)
-            symptoms.back().cause = *unmet.attribution;
+        symptoms.push_back(new_symptom(kafka::FindingKind::bound, Source::bound, true, unmet.name,
+                                       unmet.name + ": " + unmet.what));
+        copy_cause(unmet, symptoms.back());
     }
     if (limit.forbids_dropped_records)
         add_dropped_records(symptoms, findings);
@@ -214,28 +254,29 @@ std::vector<Symptom> select_symptoms(RunRecord const& run, std::set<std::string>
     return symptoms;
 }
 
-std::optional<Symptom> find_symptom(RunRecord const& run, Symptom const& wanted,
-                                    std::set<std::string> const& topics, OutageLimit limit)
+std::optional<kafka::Finding> find_symptom(RunRecord const& run, kafka::Finding const& wanted,
+                                           std::set<std::string> const& topics, OutageLimit limit)
 {
-    std::vector<Symptom> symptoms = select_symptoms(run, topics, limit);
-    add_failed_sends(symptoms, run.result.balance, limit);
-    for (Symptom const& symptom : symptoms)
-        if (symptom.same_as(wanted))
+    kafka::Findings symptoms = select_symptoms(run, topics, limit);
+    add_failed_sends(symptoms, run.result.findings, limit);
+    for (kafka::Finding const& symptom : symptoms)
+        if (is_same(symptom, wanted))
             return symptom;
     // Lost metadata can have any effect.
-    for (Symptom const& symptom : symptoms)
-        if (symptom.fails && symptom.loses_metadata() && wanted.loses_metadata())
+    for (kafka::Finding const& symptom : symptoms)
+        if (fails_search(symptom) && loses_metadata(symptom) && loses_metadata(wanted))
             return symptom;
     // More traffic can change the cause.
-    for (Symptom const& symptom : symptoms)
-        if (symptom.fails == wanted.fails && symptom.category == wanted.category &&
+    for (kafka::Finding const& symptom : symptoms)
+        if (symptom.acceptance == wanted.acceptance && symptom.kind == wanted.kind &&
             symptom.name == wanted.name)
             return symptom;
     for (kafka::Finding const& finding : findings_of(run))
         if (finding.name == wanted.name && kafka::fails_run(finding) && !finding.bound) {
-            Symptom symptom{wanted.category, true, wanted.name, wanted.name + ": " + finding.what};
-            if (finding.source == Source::violation && finding.attribution)
-                symptom.cause = *finding.attribution;
+            kafka::Finding symptom = new_symptom(wanted.kind, wanted.source, true, wanted.name,
+                                                 wanted.name + ": " + finding.what);
+            if (finding.is_violation())
+                copy_cause(finding, symptom);
             return symptom;
         }
     return {};
@@ -245,10 +286,8 @@ std::string inconclusive_reason(RunRecord const& run)
 {
     if (run.outcome == Outcome::broken)
         return "internal error: " + run.error;
-    for (kafka::Notice const& notice : run.result.notices)
-        if (notice.untried && !notice.expected)
-            return notice.what;
-    return run.result.inconclusive_because;
+    auto const doubt = std::ranges::find_if(run.result.findings, kafka::is_inconclusive);
+    return doubt == run.result.findings.end() ? "" : doubt->what;
 }
 
 }  // namespace odradek::cli::explore

@@ -9,10 +9,12 @@
 #include <string>
 #include <vector>
 
+#include "model/causes/findings.h"
 #include "tools/cli/runner/runs/one_run.h"
 
 namespace odradek::cli::explore {
 
+// The groups of findings in the output. The worst comes first.
 enum class Category : std::uint8_t {
     loss,
     duplicates,
@@ -48,42 +50,24 @@ struct OutageLimit {
     bool forbids_dropped_records{false};
 };
 
-struct Symptom {
-    Category category{};
-    bool fails{true};    // Makes `explore` fail. If false, the symptom is only reported.
-    std::string name{};  // Set for Category::invariant and Category::bound.
-    std::string detail{};
-    std::optional<kafka::explain::Attribution> cause{};
-    std::set<std::string> partitions{};  // Those with a violation.
-    std::string internal_topic{};        // Set if that topic failed.
-    // Recognizes the symptom in a rerun. Set only for symptoms that `odradek run` does not count as
-    // failures: failed sends and dropped records.
-    bool (*occurs_in)(kafka::RunResult const&){nullptr};
+// The search calls a merged finding a symptom. It has the kind of its category, and is allowed if
+// it is only reported. Its shortfalls are the partitions with a violation. It has a partition only
+// if an internal topic failed, and that stands for the whole topic.
+Category category_of(kafka::Finding const& symptom);
+inline bool fails_search(kafka::Finding const& symptom) { return !symptom.is_allowed(); }
+bool loses_metadata(kafka::Finding const& symptom);
+bool breaks_guarantee(kafka::Finding const& symptom);
+// A loss hides the other violations of its cause, and lost metadata can have any effect.
+bool repeats(kafka::Finding const& symptom, kafka::Finding const& earlier);
+// Whether the finding of a run is one that a search fails for on request: an abandoned send or a
+// dropped job.
+bool is_failed_work(kafka::Finding const& finding);
 
-    std::string cause_name() const { return cause ? cause->cause.name : ""; }
-    bool loses_metadata() const
-    {
-        return cause_name() == "metadata-quorum-data-lost" || cause_name() == "zookeeper-data-lost";
-    }
-    // One cause violates many invariants, so their names count only if it is unknown.
-    bool same_as(Symptom const& other) const
-    {
-        return category == other.category && fails == other.fails &&
-               cause_name() == other.cause_name() && internal_topic == other.internal_topic &&
-               (cause || name == other.name);
-    }
-    bool breaks_guarantee() const
-    {
-        return fails && (category <= Category::duplicates || category == Category::invariant ||
-                         loses_metadata());
-    }
-    // A loss hides the other violations of its cause, and lost metadata can have any effect.
-    bool repeats(Symptom const& earlier) const
-    {
-        return same_as(earlier) || (fails && cause && cause_name() == earlier.cause_name() &&
-                                    (category == Category::loss || loses_metadata()));
-    }
-};
+// Whether the symptom stands for such findings, which `odradek run` does not fail for.
+inline bool is_effect(kafka::Finding const& symptom)
+{
+    return symptom.is_measured() && symptom.kind != kafka::FindingKind::blocked_writes;
+}
 
 // Failures that `expect.allow` accepts, by the name of their cause, or else of their invariant.
 struct AcceptedFailure {
@@ -99,13 +83,13 @@ void add_accepted(AcceptedFailures& total, AcceptedFailures const& more);
 std::string internal_topic_of_cause(std::string const& cause);
 
 // Loss, duplicates and outages count only in `topics`.
-std::vector<Symptom> select_symptoms(RunRecord const& run, std::set<std::string> const& topics,
-                                     OutageLimit limit);
+kafka::Findings select_symptoms(RunRecord const& run, std::set<std::string> const& topics,
+                                OutageLimit limit);
 
 // Also finds a violation or an unmet expectation that select_symptoms() omits beside another
 // failure.
-std::optional<Symptom> find_symptom(RunRecord const& run, Symptom const& wanted,
-                                    std::set<std::string> const& topics, OutageLimit limit);
+std::optional<kafka::Finding> find_symptom(RunRecord const& run, kafka::Finding const& wanted,
+                                           std::set<std::string> const& topics, OutageLimit limit);
 
 // The reason why a run proves nothing; empty if there is none.
 std::string inconclusive_reason(RunRecord const& run);

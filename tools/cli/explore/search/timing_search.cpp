@@ -149,12 +149,12 @@ private:
         add_accepted(result_.accepted, sample.accepted);
         for (NearMiss const miss : sample.near_misses)
             ++candidate.near_misses[miss];
-        bool const has_failed = std::ranges::any_of(sample.symptoms, &Symptom::breaks_guarantee);
+        bool const has_failed = std::ranges::any_of(sample.symptoms, breaks_guarantee);
         if (has_failed || !sample.near_misses.empty())
             candidate.pattern.critical_seed = sample.seed;
         losses_.insert(sample.losses.begin(), sample.losses.end());
-        for (Symptom const& symptom : sample.symptoms)
-            if (symptom.breaks_guarantee() && !is_ended_)
+        for (kafka::Finding const& symptom : sample.symptoms)
+            if (breaks_guarantee(symptom) && !is_ended_)
                 is_ended_ = !visit_({candidate.pattern, number}, sample.faults, symptom);
         if (!sample.gap.empty() && result_.gap.empty() && sample.losses.empty() && !has_failed) {
             result_.gap = sample.gap;
@@ -210,18 +210,18 @@ TimingResult search_timings(Subject const& reduced, Context const& context,
     return result;
 }
 
-bool has_race(Pattern const& pattern, Symptom const& symptom, Subject const& reduced,
+bool has_race(Pattern const& pattern, kafka::Finding const& symptom, Subject const& reduced,
               Context const& context)
 {
     constexpr std::size_t timings = 32;
     bool is_found = false;
-    auto const visit = [&](RaceTiming const&, Faults const&, Symptom const& other) {
-        is_found = other.repeats(symptom) || other.category == Category::loss;
+    auto const visit = [&](RaceTiming const&, Faults const&, kafka::Finding const& other) {
+        is_found = repeats(other, symptom) || category_of(other) == Category::loss;
         return !is_found;
     };
     TimingResult const result =
         TimingSearch{reduced, context, visit}.run({pattern}, timings, UINT64_MAX);
-    return is_found || (result.risks_metadata && symptom.loses_metadata());
+    return is_found || (result.risks_metadata && loses_metadata(symptom));
 }
 
 std::optional<std::size_t> initial_controller(Subject const& subject, Context const& context)

@@ -32,7 +32,7 @@ struct TimingResult {
 
 // Receives each broken guarantee, in an order that does not depend on the number of jobs. False
 // ends the search.
-using TimingVisitor = std::function<bool(RaceTiming const&, Faults const&, Symptom const&)>;
+using TimingVisitor = std::function<bool(RaceTiming const&, Faults const&, kafka::Finding const&)>;
 
 // The indices of one class for each combination of durability settings, the largest first.
 std::vector<std::size_t> classes_with_races(std::vector<PartitionClass> const& classes);
@@ -41,7 +41,7 @@ TimingResult search_timings(Subject const& reduced, Context const& context,
                             TimingVisitor const& visit, std::uint64_t max_events = UINT64_MAX);
 
 // Whether any timing of the pattern has the symptom.
-bool has_race(Pattern const& pattern, Symptom const& symptom, Subject const& reduced,
+bool has_race(Pattern const& pattern, kafka::Finding const& symptom, Subject const& reduced,
               Context const& context);
 
 // The index of the server that is the active controller when the faults can begin.

@@ -105,7 +105,7 @@ void Context::conclude(kafka::Cluster& cluster, std::shared_ptr<kafka::Scenario 
 {
     ++cost->runs;
     record.result = cluster.run();
-    name_outcome(*scenario, cluster.names(), record);
+    name_outcome(*scenario, record);
     kafka::explain::FailedRun run{std::move(scenario), record.seed};
     if (watch != nullptr && kafka::explain::needs_causes(run.scenario->expect, record.result))
         run.detection = std::make_shared<kafka::explain::Detection>(watch->finish(record.result));
@@ -213,8 +213,8 @@ RunRecord Trial::finish()
     });
     // Ignores the errors of producers that stand in for a transform, which would repeat the failed
     // sends. The search of the transform's input topic checks that it does.
-    std::erase_if(record.result.balance, [&](kafka::Finding const& finding) {
-        return finding.kind == kafka::FindingKind::failed_sends &&
+    std::erase_if(record.result.findings, [&](kafka::Finding const& finding) {
+        return finding.is_measured() && finding.kind == kafka::FindingKind::failed_sends &&
                subject_.repeating_writers.contains(finding.subject.workload);
     });
     std::erase_if(record.result.client_errors, [&](kafka::ClientErrorResult const& error) {

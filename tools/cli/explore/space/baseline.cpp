@@ -144,16 +144,11 @@ bool survives_reduction(kafka::MetricBound const& bound, kafka::Scenario const& 
 // Whether each part describes the leader or the ISR of any partition of a topic.
 bool is_about_replicas(kafka::Condition const& condition)
 {
-    static std::set<std::string_view> const events{"LeaderElected", "UncleanLeaderElected",
-                                                   "LeaderResigned", "IsrShrunk"};
     auto const labels = kafka::condition_labels(condition);
     auto const leaves = kafka::condition_leaves(condition);
     auto const is_local = [](kafka::Condition const* leaf) {
-        if (auto const* const event = std::get_if<kafka::EventCondition>(&leaf->is))
-            return event->count == 1 && events.contains(event->event);
-        std::string const& metric = std::get<kafka::MetricCondition>(leaf->is).metric;
-        return metric == "partition.isr" || metric == "partition.leader" ||
-               (metric.starts_with("partition.") && metric.ends_with(".time"));
+        auto const* const event = std::get_if<kafka::EventCondition>(&leaf->is);
+        return kafka::is_about_leadership(leaf) && (event == nullptr || event->count == 1);
     };
     return std::ranges::all_of(leaves, is_local) &&
            std::ranges::all_of(labels, [&](auto const& label) {

@@ -136,7 +136,7 @@ void ProgramCluster::report_cells()
         return;
     cells_reported_at_ = now();
     kafka::ExternalResult result;
-    std::vector<kafka::Notice> unused;
+    kafka::Findings unused;
     cluster_.gateway().describe(result, unused);
     settings_.on_cells(result.error_paths->cells);
 }
@@ -327,29 +327,32 @@ void ProgramCluster::describe_network(ProgramRun& run) const
         return fmt::format("{}{}", fmt::join(all, ", "),
                            all.size() < max_listed_addresses ? "" : " and possibly others");
     };
-    std::vector<kafka::Notice>& notices = run.record.result.notices;
+    kafka::Findings& notices = run.record.result.findings;
     for (auto const& [workload, problem] : first_rejections_)
-        notices.push_back({"request-rejected", workload,
-                           fmt::format("a broker rejected a request of {}: {}", workload,
-                                       kafka::serving::printable_line(
-                                           kafka::password_hooks().hide(problem), SIZE_MAX))});
+        notices.push_back(kafka::Finding::note(
+            "request-rejected", workload,
+            fmt::format(
+                "a broker rejected a request of {}: {}", workload,
+                kafka::serving::printable_line(kafka::password_hooks().hide(problem), SIZE_MAX))));
     if (!unknown_hosts_.empty())
-        notices.push_back({"host-not-found", "",
-                           fmt::format("the lookup of {} failed, as it would offline. If a program "
-                                       "needs such a host, add it to the \"aliases\" of a service "
-                                       "or program, or to application.brokerAliases",
-                                       list(unknown_hosts_))});
+        notices.push_back(kafka::Finding::note(
+            "host-not-found", "",
+            fmt::format("the lookup of {} failed, as it would offline. If a program "
+                        "needs such a host, add it to the \"aliases\" of a service "
+                        "or program, or to application.brokerAliases",
+                        list(unknown_hosts_))));
     if (!unreachable_addresses_.empty())
-        notices.push_back({"host-unreachable", "",
-                           fmt::format("connections to {} failed, as they would offline. If a "
-                                       "program needs such a server, declare it as a service, and "
-                                       "give the program its name",
-                                       list(unreachable_addresses_))});
+        notices.push_back(kafka::Finding::note(
+            "host-unreachable", "",
+            fmt::format("connections to {} failed, as they would offline. If a "
+                        "program needs such a server, declare it as a service, and "
+                        "give the program its name",
+                        list(unreachable_addresses_))));
     if (!datagram_addresses_.empty())
-        notices.push_back(
-            {"datagrams-dropped", "",
-             fmt::format("UDP datagrams to {} were dropped; virtual time carries only TCP",
-                         list(datagram_addresses_))});
+        notices.push_back(kafka::Finding::note(
+            "datagrams-dropped", "",
+            fmt::format("UDP datagrams to {} were dropped; virtual time carries only TCP",
+                        list(datagram_addresses_))));
 }
 
 void ProgramCluster::flush_files()

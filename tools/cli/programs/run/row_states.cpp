@@ -58,7 +58,8 @@ void RowStates::read(kafka::Scenario const& scenario, LaunchBuilder const& launc
 void RowStates::add_to(kafka::RunResult& result) const
 {
     constexpr std::size_t shown_bytes = 300;
-    for (kafka::check::Violation& violation : result.violations) {
+    for (kafka::Finding& violation :
+         from_source(result.findings, kafka::Finding::Source::violation)) {
         auto const row = rows_.find(violation.item_id);
         if (violation.name == "output-missing" && row != rows_.end())
             kafka::serving::add_clause(

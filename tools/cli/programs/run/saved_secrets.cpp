@@ -51,7 +51,7 @@ static void find_secrets_in_files(std::string const& directory, std::set<std::st
 }
 
 void report_saved_secrets(ProgramCluster const& run, std::string const& data_directory,
-                          std::vector<kafka::Notice>& notices)
+                          kafka::Findings& notices)
 {
     std::set<std::string> found;
     for (std::string const& variable : run.settings().exposed_secrets)
@@ -63,11 +63,13 @@ void report_saved_secrets(ProgramCluster const& run, std::string const& data_dir
         find_secrets_in_files(data_directory, found);
     }
     if (!found.empty())
-        notices.insert(notices.begin(),
-                       {saved_secret_notice, "",
-                        fmt::format("the value of {}. Run folders and reports can contain it, so "
-                                    "use a test value before you share them",
-                                    fmt::join(found, ", and the value of "))});
+        notices.insert(
+            notices.begin(),
+            kafka::Finding::note(
+                saved_secret_notice, "",
+                fmt::format("the value of {}. Run folders and reports can contain it, so "
+                            "use a test value before you share them",
+                            fmt::join(found, ", and the value of "))));
 }
 
 }  // namespace odradek::cli

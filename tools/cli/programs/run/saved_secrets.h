@@ -12,6 +12,6 @@ inline constexpr char const* saved_secret_notice = "secret-saved";
 
 // Searches the committed records and the programs' data directory.
 void report_saved_secrets(ProgramCluster const& run, std::string const& data_directory,
-                          std::vector<kafka::Notice>& notices);
+                          kafka::Findings& notices);
 
 }  // namespace odradek::cli

@@ -5,8 +5,8 @@
 #include <map>
 #include <utility>
 
+#include "model/causes/same_finding.h"
 #include "model/cluster/findings/finding_list.h"
-#include "model/cluster/findings/stable_name.h"
 #include "tools/cli/real/verdict/observability.h"
 
 namespace odradek::cli {
@@ -16,23 +16,14 @@ namespace {
 using ComparedFindings = std::map<kafka::FindingKey, ComparedFinding>;
 using FindingCounts = std::map<kafka::FindingKey, std::uint64_t>;
 
-// A real run has no causes, so neither side may use them.
-kafka::FindingKey key_without_cause(kafka::Finding finding)
-{
-    finding.cause.clear();
-    finding.name = kafka::stable_name(finding);
-    return finding.key();
-}
-
 // Also adds the run's new findings to `all`.
 FindingCounts count_findings(RunRecord const& run, ComparedFindings& all)
 {
     FindingCounts counts;
-    for (kafka::Finding const& finding :
-         kafka::list_findings(run.result, run.violation_partitions)) {
-        if (finding.is_harmless() || finding.kind == kafka::FindingKind::inconclusive)
+    for (kafka::Finding const& finding : run.result.findings) {
+        if (!finding.is_problem() || finding.is_harmless() || finding.is_doubt())
             continue;
-        kafka::FindingKey const key = key_without_cause(finding);
+        kafka::FindingKey const key = key_of(finding, kafka::Across::reruns);
         all.try_emplace(key, ComparedFinding{.finding = finding}).first->second.fails |=
             kafka::fails_run(finding);
         counts[key] += finding.count;

@@ -20,11 +20,6 @@ namespace odradek::cli {
 
 namespace {
 
-bool is_unmet_expectation(kafka::Finding const& finding)
-{
-    return finding.is_expectation() || finding.source == kafka::Finding::Source::count_limit;
-}
-
 // Follows the finding's amount. Empty for a violation that is known only by its name.
 std::string harm_predicate(kafka::Finding const& finding)
 {
@@ -53,7 +48,7 @@ std::string harm_predicate(kafka::Finding const& finding)
 // "97 records lost in topic orders". A count of 0 is left out.
 std::string harm_phrase(kafka::Finding const& finding, std::uint64_t count)
 {
-    if (is_unmet_expectation(finding))
+    if (finding.is_unmet())
         return sim::one_line(finding.name) + " not met";
     std::string place;
     for (auto const& [noun, name] :
@@ -79,7 +74,7 @@ std::string seeds_phrase(ComparedFinding const& compared, std::size_t seeds)
     if (compared.seeds == 0)
         return "no simulated seed has it";
     std::string const share = fmt::format("{} of {}", compared.seeds, counted(seeds, "seed"));
-    if (is_unmet_expectation(compared.finding))
+    if (compared.finding.is_unmet())
         return "the model has it in " + share;
     return fmt::format(
         "the model's seeds {} {}{}{}",

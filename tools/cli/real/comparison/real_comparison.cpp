@@ -29,10 +29,13 @@ std::optional<sim::Duration> common_settle_time(kafka::Scenario const& scenario,
     if (!result.records || scenario.run.settle == 0_s)
         return std::nullopt;
     bool const has_work_left =
-        real.was_cut_off || std::ranges::any_of(result.balance, [](kafka::Finding const& finding) {
-            return !finding.is_harmless() &&
-                   (finding.kind == kafka::FindingKind::unread || finding.name == "no-outcome");
-        });
+        real.was_cut_off ||
+        std::ranges::any_of(from_source(result.findings, kafka::Finding::Source::balance),
+                            [](kafka::Finding const& finding) {
+                                return !finding.is_harmless() &&
+                                       (finding.kind == kafka::FindingKind::unread ||
+                                        finding.name == "no-outcome");
+                            });
     if (!has_work_left &&
         real.settled_for <= scenario.run.settle + scenario.run.max_settle_extension)
         return std::nullopt;

@@ -109,7 +109,7 @@ Json confirmation_json(RealComparison const& comparison)
     }
     Json unobserved = Json::array();
     for (kafka::FindingKind const kind : unobserved_kinds)
-        unobserved.push_back(kafka::finding_kind_names.at(static_cast<std::size_t>(kind)));
+        unobserved.push_back(row_of(kind).name);
     return {
         {"result", key_of(all.agreement)},
         {"main", all.main ? Json(*all.main) : Json()},

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/making/zookeeper_servers.h"
+#include "model/scenario/conditions/needs.h"
 #include "tools/cli/host/user_error.h"
 
 namespace odradek::cli {
@@ -42,7 +43,7 @@ ResourceEstimate estimate_resources(kafka::Scenario const& scenario)
 {
     kafka::ClusterSpec const& cluster = scenario.cluster;
     std::int32_t const non_brokers =
-        cluster.zookeeper ? cluster.zookeeper->count + kafka::migration_controller_count(scenario)
+        cluster.zookeeper ? cluster.zookeeper->count + kafka::kraft_controller_count(scenario)
         : cluster.controllers.combined ? 0
                                        : cluster.controllers.count;
     ResourceEstimate estimate;

@@ -10,6 +10,7 @@
 #include "model/base/protocol/internal_topics.h"
 #include "model/cluster/cluster.h"
 #include "model/cluster/making/zookeeper_servers.h"
+#include "model/scenario/conditions/needs.h"
 #include "tools/cli/host/jobs.h"
 #include "tools/cli/host/signals.h"
 
@@ -70,7 +71,7 @@ static SimulatedRun simulate(std::shared_ptr<kafka::Scenario const> const& scena
     run.record.result.seed = seed;
     keep_failure(run.record, [&] {
         kafka::Cluster cluster(scenario, seed);
-        if (scenario->cluster.zookeeper && kafka::migration_controller_count(*scenario) > 0)
+        if (scenario->cluster.zookeeper && kafka::kraft_controller_count(*scenario) > 0)
             cluster.listen([&](sim::StoryEvent const& event) {
                 track_migration(run.migration, cluster, event);
             });

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "model/base/observations/share_consumer.h"
+#include "model/cluster/findings/finding_list.h"
 
 namespace odradek::cli {
 
@@ -35,17 +36,16 @@ void mark_not_recovered(RunRecord& record, std::string const& problem)
 {
     std::string const message =
         "the cluster did not recover after the faults were healed: " + problem;
-    mark_inconclusive(record, {"not-recovered", "", message, true});
+    mark_inconclusive(record, kafka::Finding::doubt("not-recovered", "", message));
 }
 
-void mark_inconclusive(RunRecord& record, kafka::Notice const& notice)
+void mark_inconclusive(RunRecord& record, kafka::Finding const& notice)
 {
     kafka::RunResult& result = record.result;
-    result.notices.push_back(notice);
+    result.findings.push_back(notice);
     if (result.verdict != kafka::RunResult::Verdict::held)
         return;
-    result.verdict = kafka::RunResult::Verdict::inconclusive;
-    result.inconclusive_because = notice.what;
+    kafka::leave_unfinished(result, notice.what);
     record.outcome = Outcome::inconclusive;
 }
 

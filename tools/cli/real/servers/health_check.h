@@ -24,7 +24,7 @@ std::string health_problem(kafka::MetadataImage const& image,
                            std::vector<kafka::BrokerId> const& brokers);
 
 // Adds the notice, and makes the run inconclusive unless it has failed.
-void mark_inconclusive(RunRecord& record, kafka::Notice const& notice);
+void mark_inconclusive(RunRecord& record, kafka::Finding const& notice);
 
 // Records that the cluster still had this problem at the end. Such a run is never ok: without an
 // unexpected violation it is inconclusive, because a slow machine may be the cause.

@@ -6,6 +6,7 @@
 #include "model/base/observations/any.h"
 #include "model/base/protocol/transaction_state.h"
 #include "model/kafka/coordinator/internal_topic.h"
+#include "model/scenario/conditions/event_table.h"
 
 namespace odradek::cli {
 
@@ -87,7 +88,7 @@ std::vector<kafka::Action const*> all_actions(kafka::Scenario const& scenario)
 static bool awaits_request(kafka::Condition const& condition)
 {
     if (auto const* const event = std::get_if<kafka::EventCondition>(&condition.is))
-        return kafka::is_request_event(event->event);
+        return kafka::event_has(event->event, kafka::EventRow::of_request);
     return std::visit(
         [](auto const& parts) {
             if constexpr (requires { parts.of.begin(); })

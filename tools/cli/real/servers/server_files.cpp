@@ -9,6 +9,7 @@
 #include "model/base/config/keys.h"
 #include "model/base/config/server_config.h"
 #include "model/cluster/making/zookeeper_servers.h"
+#include "model/scenario/conditions/needs.h"
 #include "model/scenario/extensions.h"
 #include "tools/cli/real/servers/store_folder.h"
 #include "tools/cli/real/workloads/quota_identities.h"
@@ -115,8 +116,7 @@ std::vector<PlannedServer> planned_servers(kafka::Scenario const& scenario,
                                            std::string const& folder)
 {
     kafka::ClusterSpec const& cluster = scenario.cluster;
-    std::int32_t const controllers =
-        cluster.zookeeper ? kafka::migration_controller_count(scenario) : cluster.controllers.count;
+    std::int32_t const controllers = kafka::kraft_controller_count(scenario);
     std::int32_t const voters = cluster.controllers.initial_voters.value_or(controllers);
     std::vector<PlannedServer> servers;
     for (std::int32_t i = 0; cluster.zookeeper && i < cluster.zookeeper->count; ++i) {

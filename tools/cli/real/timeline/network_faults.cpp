@@ -49,13 +49,15 @@ void NetworkFaults::end(int fault)
     remove_faults([&](Fault const& candidate) { return candidate.number == fault; });
 }
 
-void NetworkFaults::heal(Processes const& processes, std::optional<std::uint32_t> step)
+bool NetworkFaults::heal(Processes const& processes, std::optional<std::uint32_t> step)
 {
+    std::size_t const before = faults_.size();
     remove_faults([&](Fault const& candidate) {
         return (!step || *step == candidate.step) &&
                (processes.empty() || std::ranges::contains(processes, candidate.pair.first) ||
                 std::ranges::contains(processes, candidate.pair.second));
     });
+    return faults_.size() != before;
 }
 
 void NetworkFaults::remove_faults(std::function<bool(Fault const&)> const& matches)

@@ -30,7 +30,7 @@ public:
     void end(int fault);
     // Removes the faults that affect these processes, or all faults if the list is empty. `step`
     // restricts this to the faults of one step.
-    void heal(Processes const& processes = {}, std::optional<std::uint32_t> step = {});
+    bool heal(Processes const& processes = {}, std::optional<std::uint32_t> step = {});
 
 private:
     using Pair = std::pair<std::string, std::string>;  // From, to.

@@ -160,8 +160,9 @@ void Stage::observe(sim::Instant now, kafka::Observation const& observation,
                     kafka::Names const& names, std::optional<kafka::NodeId> source)
 {
     advance_to(now);
-    state_.watches.see(observation, names);
-    chaos_.triggers.see(observation, names, now);
+    pass_event(observation, names);
+    for (kafka::Observation const& event : derived_.derive(now, observation))
+        pass_event(event, names);
     state_.scalings.observe(now, observation);
     if (auto const* event = get_if<kafka::ShareConsumerEvent>(&observation);
         event != nullptr && source && event->kind == kafka::ShareConsumerEvent::Kind::crashed)
@@ -184,14 +185,20 @@ void Stage::check_conditions(std::optional<kafka::NodeId> source)
     kafka::MetricSource const metrics = [this](kafka::MetricCondition const& condition) {
         return metadata_metric(condition, metadata_.image);
     };
-    state_.watches.check(agenda_, state_.script, source, metrics);
-    chaos_.triggers.spring(agenda_, random_, state_.script, source, metrics);
+    kafka::TriggerOrigin const origin{process_roster_.roster(), source};
+    state_.watches.check(agenda_, state_.script, origin, metrics);
+    chaos_.triggers.spring(agenda_, random_, state_.script, origin, metrics);
+}
+
+void Stage::pass_event(kafka::Observation const& event, kafka::Names const& names)
+{
+    state_.watches.see(event, names);
+    chaos_.triggers.see(event, names, agenda_.now());
 }
 
 void Stage::on_process_event(kafka::WorldEvent const& event)
 {
-    state_.watches.see(event);
-    chaos_.triggers.see(event, agenda_.now());
+    pass_event(event, process_roster_.situation().names);
 }
 
 kafka::Scenario Stage::explicit_scenario() const
@@ -229,15 +236,14 @@ std::vector<std::uint64_t> Stage::sometimes() const
     return counts;
 }
 
-std::vector<kafka::Notice> Stage::notices() const
+kafka::Findings Stage::notices() const
 {
-    std::vector<kafka::Notice> result = rejections_;
+    kafka::Findings result = rejections_;
     for (kafka::Asked const& step : in_flight_)
         if (!state_.script.is_chaos(step.step))
-            result.push_back(
-                {"step-refused", "",
-                 step_label(state_.script, step) + " received no response before the run ended",
-                 true});
+            result.push_back(kafka::Finding::doubt(
+                "step-refused", "",
+                step_label(state_.script, step) + " received no response before the run ended"));
     add_step_notices(state_, process_roster_.situation(), result);
     if (machines_ != nullptr)
         add_unfired_fault_notices(state_.script, machines_->request_faults(), result);
@@ -337,18 +343,19 @@ void Stage::add_store_fault(kafka::ResolvedStep& step)
     actors_.set_store_faults(store_faults_);
 }
 
-void Stage::heal_network(Nodes const& nodes, std::optional<std::uint32_t> step)
+bool Stage::heal_network(Nodes const& nodes, std::optional<std::uint32_t> step)
 {
-    network_.heal(process_roster_.names(nodes), step);
+    bool had_fault = network_.heal(process_roster_.names(nodes), step);
     if (store_faults_.empty())
-        return;
+        return had_fault;
     kafka::Roster const& roster = process_roster_.roster();
     for (StoreFault& fault : store_faults_)
         if (step.value_or(fault.step) == fault.step)
             for (kafka::NodeId const node : nodes.empty() ? roster.brokers() : nodes)
-                std::erase(fault.brokers, roster.broker_id(node).value);
+                had_fault |= std::erase(fault.brokers, roster.broker_id(node).value) != 0;
     std::erase_if(store_faults_, [](StoreFault const& fault) { return fault.brokers.empty(); });
     actors_.set_store_faults(store_faults_);
+    return had_fault;
 }
 
 void Stage::lose_power(kafka::ResolvedStep& step, kafka::NodeId node)
@@ -453,7 +460,7 @@ void Stage::rejected(kafka::Asked step, std::string const& reason)
 {
     std::string const text = step_label(state_.script, step) + " was rejected: " + reason;
     if (!state_.script.is_chaos(step.step))
-        rejections_.push_back({"step-refused", "", text, true});
+        rejections_.push_back(kafka::Finding::doubt("step-refused", "", text));
     trace_(text);
 }
 

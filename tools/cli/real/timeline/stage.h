@@ -11,6 +11,7 @@
 #include "model/base/protocol/topic_operation.h"
 #include "model/cluster/actions/sequencer.h"
 #include "model/cluster/result.h"
+#include "model/cluster/steps/derived_events.h"
 #include "tools/cli/real/timeline/machine_faults.h"
 #include "tools/cli/real/timeline/network_faults.h"
 #include "tools/cli/real/timeline/real_chaos.h"
@@ -58,7 +59,7 @@ public:
     // The scenario with the applied faults as fixed steps.
     kafka::Scenario explicit_scenario() const;
     // Reports the steps that were rejected, never ran or did not finish.
-    std::vector<kafka::Notice> notices() const;
+    kafka::Findings notices() const;
 
 private:
     using Nodes = std::vector<kafka::NodeId>;
@@ -74,13 +75,14 @@ private:
     void announce(kafka::Asked step, std::string const& progress) override;
     void fault_expired(kafka::ActiveFault const& fault, kafka::Deed const& record) override;
     void revert(kafka::Undo const& change) override;
-    void heal_network(Nodes const& nodes, std::optional<std::uint32_t> step) override;
+    bool heal_network(Nodes const& nodes, std::optional<std::uint32_t> step) override;
 
     void add_store_fault(kafka::ResolvedStep& step);
     void move_replicas(kafka::ResolvedStep const& step);
     void crash_client(kafka::NodeId client);
     void apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node);
     void lose_power(kafka::ResolvedStep& step, kafka::NodeId node);
+    void pass_event(kafka::Observation const& event, kafka::Names const& names);
     void on_process_event(kafka::WorldEvent const& event);
     void send_admin_request(std::uint32_t step, nlohmann::json command);
     void send_admin_request(kafka::Asked sent, nlohmann::json command);
@@ -94,6 +96,7 @@ private:
     NetworkFaults network_;
     MachineFaults* machines_;
     kafka::TimelineState state_;
+    kafka::DerivedEvents derived_;
     sim::Agenda agenda_;
     sim::Chance random_;
     RealChaos chaos_{process_roster_, actors_, metadata_, state_, agenda_, random_};
@@ -102,7 +105,7 @@ private:
     RealUpgrades upgrades_{process_roster_, actors_, processes_, metadata_, trace_};
     kafka::ProcessLifecycle lifecycle_{state_.processes, processes_, agenda_};
     kafka::Sequencer sequencer_;
-    std::vector<kafka::Notice> rejections_;
+    kafka::Findings rejections_;
     std::vector<kafka::Asked> in_flight_;
     std::vector<TopicRequest> requests_;
     std::vector<StoreFault> store_faults_;

@@ -20,8 +20,10 @@
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/share/group_monitor.h"
+#include "model/cluster/steps/derived_events.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/named_subject.h"
+#include "tools/cli/real/servers/health_check.h"
 #include "tools/cli/real/verdict/checked_invariants.h"
 #include "tools/cli/real/verdict/facts_in_order.h"
 #include "tools/cli/real/verdict/log_comparison.h"
@@ -71,8 +73,8 @@ void report_silent_producers(kafka::Scenario const& scenario, kafka::RunResult& 
             std::ranges::none_of(result.clients, [&](kafka::ClientResult const& client) {
                 return client.workload == workload.name && client.records_sent != 0;
             }))
-            result.notices.push_back({"workload-not-started", workload.name,
-                                      workload.name + " never sent a record", true});
+            result.findings.push_back(kafka::Finding::doubt(
+                "workload-not-started", workload.name, workload.name + " never sent a record"));
 }
 
 }  // namespace
@@ -114,6 +116,7 @@ private:
     kafka::check::Judges checkers_;
     kafka::check::ClusterEnd end_;
     kafka::Figures statistics_;
+    kafka::DerivedEvents derived_;
     ConsumerTracker consumers_;
     ClientResults clients_;
     RealMetrics metrics_;
@@ -268,7 +271,10 @@ void RunEvaluator::observe(OrderedObservation const& ordered)
         share_groups_->see({ordered.at, ordered.event, nullptr, ordered.observation}, names_,
                            checkers_.verdicts());
     metrics_.observe(ordered.at, ordered.observation);
-    statistics_.see(ordered.at, ordered.observation, result_);
+    statistics_.see(ordered.at, ordered.observation);
+    kafka::count_event(ordered.observation, result_);
+    for (kafka::Observation const& event : derived_.derive(ordered.at, ordered.observation))
+        kafka::count_event(event, result_);
     // Changes from ZooKeeper are not commits of the metadata log.
     auto const* const committed = get_if<kafka::MetadataCommitted>(&ordered.observation);
     if (committed == nullptr || committed->epoch != kafka::no_epoch)
@@ -335,7 +341,6 @@ Evaluation RunEvaluator::evaluate()
     result_.scenario = scenario_.name;
     result_.variant = scenario_.variant;
     result_.end = ending_.at;
-    result_.violations = checkers_.violations();
     result_.properties = checkers_.properties();
     result_.groups = statistics_.groups().results(ending_.at);
     result_.clients = clients_.results();
@@ -344,17 +349,20 @@ Evaluation RunEvaluator::evaluate()
     if (ended) {
         result_.records = kafka::record_account(checkers_, result_.clients);
         result_.accounts = checkers_.consumer_accounts();
-        result_.notices =
+        result_.findings =
             kafka::notices_of_records({scenario_, names_, disks_.image(), checkers_}, result_);
         report_silent_producers(scenario_, result_);
         storage_.report(result_);
         if (share_groups_)
-            share_groups_->report(scenario_, names_, result_);
+            share_groups_->report(names_, result_);
         std::vector<kafka::Deed> const steps =
             ending_.applied_steps.value_or(std::vector<kafka::Deed>{});
         kafka::close_accounts({scenario_, steps, scenario_.run.duration}, end_, checkers_, result_);
-        result_.balance = kafka::balance_of({scenario_, steps, scenario_.run.duration}, result_);
-        kafka::weigh(result_.notices, scenario_.expect);
+        kafka::add_violations(checkers_.violations(), names_, result_);
+        result_.findings.append_range(
+            kafka::balance_of({scenario_, steps, scenario_.run.duration}, result_));
+    } else {
+        kafka::add_violations(checkers_.violations(), names_, result_);
     }
     for (sim::Property& property : result_.properties)
         if (!is_checked_in_real_runs(property.name))
@@ -368,8 +376,8 @@ Evaluation RunEvaluator::evaluate()
     kafka::check_run_expectations(scenario_, names_, sometimes_counts,
                                   metrics_.evaluate(ending_.at), end_, state, checkers_, result_);
     // Drop unobservable `sometimes` conditions, because they may have held.
-    std::erase_if(result_.expectations, [&](kafka::ExpectationResult const& entry) {
-        return entry.kind == kafka::ExpectationResult::Kind::sometimes &&
+    std::erase_if(result_.findings, [&](kafka::Finding const& entry) {
+        return entry.source == kafka::Finding::Source::sometimes &&
                std::any_of(scenario_.expect.sometimes.begin(), scenario_.expect.sometimes.end(),
                            [&](kafka::Sometimes const& sometimes) {
                                return sometimes.name == entry.name &&
@@ -380,29 +388,20 @@ Evaluation RunEvaluator::evaluate()
     evaluation.history = checkers_.history(end_, names_);
     evaluation.metadata_end = disks_.image().end_offset();
     evaluation.record.result = std::move(result_);
-    name_outcome(scenario_, names_, evaluation.record);
+    name_outcome(scenario_, evaluation.record);
     if (!ending_.interrupted.empty())
         evaluation.record.outcome = Outcome::interrupted;
     return evaluation;
 }
 
-void add_notices(RunRecord& record, std::vector<kafka::Notice> notices, kafka::Expect const& expect)
+void add_notices(RunRecord& record, kafka::Findings notices, kafka::Expect const& expect)
 {
-    for (kafka::Notice& notice : notices) {
-        auto const matches = [&](auto const& entry) {
-            return entry.violation == notice.name && kafka::covers_subject(entry, {notice.about});
-        };
-        notice.expected = std::any_of(expect.allow.begin(), expect.allow.end(), matches) ||
-                          std::any_of(expect.require.begin(), expect.require.end(), matches) ||
-                          std::count(expect.skip.begin(), expect.skip.end(), notice.name) != 0;
-        if (notice.untried && !notice.expected &&
-            record.result.verdict == kafka::RunResult::Verdict::held) {
-            record.result.verdict = kafka::RunResult::Verdict::inconclusive;
-            record.result.inconclusive_because = notice.what;
-            record.outcome = Outcome::inconclusive;
-        }
-        record.result.notices.push_back(std::move(notice));
-    }
+    kafka::weigh(notices, expect);
+    for (kafka::Finding& notice : notices)
+        if (kafka::is_inconclusive(notice))
+            mark_inconclusive(record, notice);
+        else
+            record.result.findings.push_back(std::move(notice));
 }
 
 Evaluation evaluate_run(Journal& journal, ClusterOnDisk& disks, EndOfRun const& end)

@@ -38,7 +38,6 @@ struct Evaluation {
 Evaluation evaluate_run(Journal& journal, ClusterOnDisk& disks, EndOfRun const& end);
 
 // Notices about steps affect the verdict as in a simulated run (model/cluster/outcome/notices.h).
-void add_notices(RunRecord& record, std::vector<kafka::Notice> notices,
-                 kafka::Expect const& expect);
+void add_notices(RunRecord& record, kafka::Findings notices, kafka::Expect const& expect);
 
 }  // namespace odradek::cli

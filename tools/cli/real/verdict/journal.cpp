@@ -89,20 +89,6 @@ void Journal::Facts::track_compaction(sim::Instant at, kafka::Observation const&
             add_observation(at, at, kafka::LogCompacted{leader, partition, {}, {}, {}, {}, {}, {}});
 }
 
-void Journal::Facts::track_isr_change(sim::Instant at, kafka::Observation const& observation)
-{
-    auto const* const change = get_if<kafka::PartitionChanged>(&observation);
-    if (change == nullptr)
-        return;
-    std::size_t const before = std::exchange(isr_sizes[change->partition], change->isr.size());
-    if (change->leader_changed || before == 0 || change->isr.size() == before)
-        return;
-    if (change->isr.size() < before)
-        add_observation(at, at, kafka::IsrShrunk{change->leader, change->partition, change->isr});
-    else
-        add_observation(at, at, kafka::IsrExpanded{change->leader, change->partition, change->isr});
-}
-
 // A replica keeps the id of the topic that had its name when the replica was first seen.
 std::optional<kafka::TopicId> Journal::Facts::topic_of(ReplicaChanges const& replica_changes)
 {
@@ -242,7 +228,6 @@ void Journal::add(MetadataChange const& change)
         facts_->clients.observe(change.at, observation);
         facts_->add_observation(change.at, change.at, observation, facts_->metadata_change_count);
         facts_->track_compaction(change.at, observation);
-        facts_->track_isr_change(change.at, observation);
     }
 }
 

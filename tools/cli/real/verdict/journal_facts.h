@@ -68,7 +68,6 @@ struct Journal::Facts {
     std::map<std::pair<kafka::BrokerId, std::string>, kafka::TopicId> topic_id_by_replica;
     sim::Instant last_poll;
     std::map<kafka::TopicPartition, kafka::BrokerId> leaders;
-    std::map<kafka::TopicPartition, std::size_t> isr_sizes;
     std::map<std::uint32_t, std::uint64_t> transactions;  // Open transactions, by client.
     // The key for a leader epoch's start offset, as recorded by one broker.
     struct ReplicaEpoch {
@@ -90,7 +89,6 @@ struct Journal::Facts {
     std::optional<kafka::TopicId> topic_of(ReplicaChanges const& replica_changes);
     void track_compaction(sim::Instant at, kafka::Observation const& observation);
     // Adds the leader's observation of an ISR change that the controller has committed.
-    void track_isr_change(sim::Instant at, kafka::Observation const& observation);
 };
 
 }  // namespace odradek::cli

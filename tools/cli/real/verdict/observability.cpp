@@ -5,60 +5,28 @@
 #include <string_view>
 #include <variant>
 
+#include "model/scenario/conditions/event_table.h"
+#include "model/scenario/conditions/metric_table.h"
 #include "tools/cli/real/verdict/checked_invariants.h"
 #include "tools/cli/real/verdict/real_metrics.h"
 
 namespace odradek::cli {
 
-namespace {
-
-// The events that are observable during a real run, from the metadata log, client reports and the
-// brokers' logs.
-constexpr std::array<std::string_view, 47> observable_events{
-    "ShareRecordsDelivered", "ShareAcknowledgementCompleted",
-    "BrokerRegistered",      "BrokerFenced",
-    "BrokerUnfenced",        "BrokerUnregistered",
-    "LeaderElected",         "UncleanLeaderElected",
-    "LeaderResigned",        "IsrShrunk",
-    "IsrExpanded",           "TopicCreated",
-    "TopicDeleted",          "ConfigChanged",
-    "FeatureChanged",        "ReassignmentStarted",
-    "ReassignmentCompleted", "ReassignmentCancelled",
-    "QuorumLeaderElected",   "RecordsAppended",
-    "LogTruncated",          "ReplicaDeleted",
-    "RecordsSent",           "RecordsAcknowledged",
-    "ProduceError",          "RecordsConsumed",
-    "OffsetReset",           "ProducerIdAllocated",
-    "ProducerFenced",        "TransactionBegin",
-    "TransactionEnding",     "TransactionCommitted",
-    "TransactionAborted",    "TransactionUnknown",
-    "PartitionsAssigned",    "PartitionsRevoked",
-    "PartitionsLost",        "OffsetsAcknowledged",
-    "PositionFromCommitted", "RecordsProcessed",
-    "PositionSought",        "RecordsTransformed",
-    "OffsetsInTransaction",  "RecordsDeleted",
-    "DeletionAsked",         "ProcessCrashed",
-    "ProcessStarted"};
-constexpr std::array<std::string_view, 3> observable_metrics{"brokers.alive", "partition.isr",
-                                                             "partition.leader"};
-
-}  // namespace
-
 std::string first_unobservable(kafka::Condition const& condition, bool virtual_time)
 {
-    using std::ranges::contains;
     auto const* const event = std::get_if<kafka::EventCondition>(&condition.is);
     if (event != nullptr && virtual_time &&
         (event->event == "RequestReceived" || event->event == "ResponseSent"))
         return {};
     if (event != nullptr)
         // Real clients report each record separately.
-        return !contains(observable_events, event->event) ? event->event
-               : event->event.starts_with("Share") && event->where.contains("offsets")
-                   ? "the offset range of " + event->event
-                   : "";
+        return !kafka::event_has(event->event, kafka::EventRow::on_real_kafka) ? event->event
+               : event->where.contains("offsets") ? "the offset range of " + event->event
+                                                  : "";
     if (auto const* metric = std::get_if<kafka::MetricCondition>(&condition.is))
-        return contains(observable_metrics, metric->metric) ? "" : metric->metric;
+        return kafka::metric_row(metric->metric).has(kafka::MetricRow::of_metadata)
+                   ? ""
+                   : metric->metric;
     auto const* all = std::get_if<kafka::AllOf>(&condition.is);
     auto const* any = std::get_if<kafka::AnyOf>(&condition.is);
     for (kafka::Condition const& inner : all != nullptr ? all->of
@@ -77,7 +45,8 @@ bool is_observable(kafka::Finding const& finding, kafka::Scenario const& scenari
     auto const& bounds = scenario.expect.metrics;
     switch (finding.source) {
     case Source::violation:
-    case Source::count_limit:
+    case Source::allowance:
+    case Source::requirement:
         return finding.kind == kafka::FindingKind::lost ||
                finding.kind == kafka::FindingKind::duplicates ||
                is_checked_in_real_runs(finding.name);
@@ -88,6 +57,7 @@ bool is_observable(kafka::Finding const& finding, kafka::Scenario const& scenari
         return true;
     case Source::balance:
         return std::ranges::count(unobserved_kinds, finding.kind) == 0;
+    case Source::sometimes:
     case Source::notice:
     case Source::simulator:
         break;

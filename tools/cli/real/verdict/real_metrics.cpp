@@ -102,13 +102,13 @@ void RealMetrics::observe(sim::Instant at, kafka::Observation const& observation
         positions_[{consumed->client, consumed->partition}] = consumed->to.value;
 }
 
-std::vector<kafka::ExpectationResult> RealMetrics::evaluate(sim::Instant end)
+kafka::Findings RealMetrics::evaluate(sim::Instant end)
 {
     has_ended_ = true;
     auto const now = [&](kafka::MetricBound const& bound) { return read(bound, end); };
     measures_.end(end, now);
-    std::vector<kafka::ExpectationResult> results = measures_.judge(now);
-    std::erase_if(results, [&](kafka::ExpectationResult const& result) {
+    kafka::Findings results = measures_.judge(now);
+    std::erase_if(results, [&](kafka::Finding const& result) {
         return !is_measured_for_real(scenario_.expect.metrics[*result.bound]);
     });
     return results;

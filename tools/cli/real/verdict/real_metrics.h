@@ -32,7 +32,7 @@ public:
 
     void observe(sim::Instant at, kafka::Observation const& observation);
     // Evaluates the measurable bounds at the end of the run.
-    std::vector<kafka::ExpectationResult> evaluate(sim::Instant end);
+    kafka::Findings evaluate(sim::Instant end);
 
 private:
     kafka::Measure::Reading read(kafka::MetricBound const& bound, sim::Instant now) const;

@@ -38,11 +38,12 @@ void check_records_sent(RunRecord& real, std::vector<SimulatedRun> const& simula
     auto sent = records_by_sender(real);
     for (auto const& [name, expected] : fewest)
         if (sent[name] < always_enough && sent[name] * 10 < expected)
-            mark_inconclusive(real, {"few-records-sent", name,
-                                     fmt::format("{} sent only {} of the {} records that it sends "
-                                                 "in the simulator; the machine may be too busy",
-                                                 name, sent[name], expected),
-                                     true});
+            mark_inconclusive(
+                real,
+                kafka::Finding::doubt("few-records-sent", name,
+                                      fmt::format("{} sent only {} of the {} records that it sends "
+                                                  "in the simulator; the machine may be too busy",
+                                                  name, sent[name], expected)));
 }
 
 }  // namespace odradek::cli

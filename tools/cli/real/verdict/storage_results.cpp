@@ -85,17 +85,16 @@ kafka::ResultSection directory_section(StorageResults const& run)
     return {"logDirectories", "Log directories", {}, {std::move(table)}};
 }
 
-void add_unfinished_moves(ClusterOnDisk const& disks, std::vector<kafka::Notice>& notices)
+void add_unfinished_moves(ClusterOnDisk const& disks, kafka::Findings& notices)
 {
     for (ServerFolder const& server : disks.servers())
         for (std::string const& directory : log_dirs_below(server.path))
             for (auto const& entry : std::filesystem::directory_iterator(directory))
                 if (entry.path().string().ends_with("-future"))
-                    notices.push_back(
-                        {"step-unfinished", "",
-                         fmt::format("the move of {} on {} was not complete when the run ended",
-                                     entry.path().stem().string(), server.name),
-                         true});
+                    notices.push_back(kafka::Finding::doubt(
+                        "step-unfinished", "",
+                        fmt::format("the move of {} on {} was not complete when the run ended",
+                                    entry.path().stem().string(), server.name)));
 }
 
 }  // namespace
@@ -106,7 +105,7 @@ void StorageResults::report(kafka::RunResult& result) const
         result.sections.push_back(tier_section(*this));
     if (kafka::uses_replica_moves(scenario) || !scenario.storage.directories.empty()) {
         result.sections.push_back(directory_section(*this));
-        add_unfinished_moves(disks, result.notices);
+        add_unfinished_moves(disks, result.findings);
     }
 }
 

@@ -77,7 +77,7 @@ void add_untried(Suite& suite, CampaignResult const& result, std::size_t part)
         if (kind.decides())
             suite.cases.push_back(
                 {Case::Is::skipped,
-                 kind.first.name + (kind.first.about.empty() ? "" : " " + kind.first.about),
+                 kind.first.name + (kind.first.about().empty() ? "" : " " + kind.first.about()),
                  fmt::format("{} (in {} of {} {})", kind.first.what, kind.runs, runs.size(),
                              result.campaign->units()),
                  {},

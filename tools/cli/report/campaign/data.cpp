@@ -44,9 +44,9 @@ Json sometimes_json(std::vector<RunRecord const*> const& runs)
 {
     Json json = Json::object();
     for (RunRecord const* run : runs)
-        for (kafka::ExpectationResult const& each : run->result.expectations)
-            if (each.kind == kafka::ExpectationResult::Kind::sometimes)
-                json[each.name] = json.value(each.name, 0) + (each.held ? 1 : 0);
+        for (kafka::Finding const& each :
+             from_source(run->result.findings, kafka::Finding::Source::sometimes))
+            json[each.name] = json.value(each.name, 0) + (each.is_met() ? 1 : 0);
     return json;
 }
 
@@ -69,10 +69,10 @@ Json variant_json(CampaignResult const& result, std::size_t part)
     json["notices"] = Json::array();
     for (NoticeKind const& kind : notice_kinds(runs))
         json["notices"].push_back({{"name", kind.first.name},
-                                   {"about", kind.first.about},
+                                   {"about", kind.first.about()},
                                    {"what", kind.first.what},
-                                   {"untried", kind.first.untried},
-                                   {"expected", kind.first.expected},
+                                   {"untried", kind.first.is_doubt()},
+                                   {"expected", kind.first.is_allowed()},
                                    {"firstSeed", std::to_string(kind.seed)},
                                    {"runs", kind.runs}});
     json["sometimes"] = sometimes_json(runs);
@@ -97,10 +97,10 @@ Json failure_json(Campaign const& campaign, std::size_t part, RunRecord const& r
     json["digest"] = run.result.digest;
     json["violations"] = violations_json(run);
     json["expectations"] = Json::array();
-    for (kafka::ExpectationResult const& each : run.result.expectations)
-        if (!each.held && each.kind != kafka::ExpectationResult::Kind::sometimes) {
-            json["expectations"].push_back({{"name", each.name}, {"detail", each.detail}});
-            if (auto const* const found = find_cause(run, each))
+    for (kafka::Finding const& each : run.result.findings)
+        if (each.is_unmet()) {
+            json["expectations"].push_back({{"name", each.name}, {"detail", each.what}});
+            if (auto const* const found = each.attribution.get())
                 json["expectations"].back()["cause"] = cause_json(*found);
         }
     json["repeat"] = repeat_command(campaign, part, run);

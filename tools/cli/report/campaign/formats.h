@@ -47,9 +47,10 @@ std::string campaign_in_format(CampaignResult const& result, std::string_view fo
 // What the whole sweep has shown, and what it has not.
 struct NeverReached {
     std::string scenario;
-    std::string name;  // Of the `sometimes`.
+    std::string name;  // Of the `sometimes` or step.
     std::size_t runs;
     bool counts;  // All runs were done, so it is a verdict; else there may be more to come.
+    std::string detail;  // With its place and remedy.
 };
 std::vector<NeverReached> never_reached(CampaignResult const& result);
 

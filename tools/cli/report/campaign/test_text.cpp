@@ -42,8 +42,8 @@ std::vector<TestProblem> test_problems(RunRecord const& run)
     std::vector<TestProblem> problems;
     if (run.outcome == Outcome::broken)
         problems.push_back({"internal error", run.error});
-    for (std::size_t i = 0; i < result.violations.size(); ++i)
-        if (auto const& violation = result.violations[i]; !result.expected[i])
+    for (kafka::Finding const& violation : result.findings)
+        if (violation.is_violation() && !violation.is_allowed())
             problems.push_back(
                 {violation.name, violation.what, violation.because, violation.parts});
     // A flow describes the same loss with the application's own ID.
@@ -51,19 +51,17 @@ std::vector<TestProblem> test_problems(RunRecord const& run)
         std::stable_partition(problems.begin(), problems.end(), [](TestProblem const& entry) {
             return entry.name != "inconsistent-offsets" && entry.name != "lost-write";
         });
-    for (kafka::ExpectationResult const& expectation : result.expectations)
-        if (!expectation.held && expectation.kind != kafka::ExpectationResult::Kind::sometimes)
+    for (kafka::Finding const& expectation : result.findings)
+        if (expectation.is_unmet())
             problems.push_back(
                 {expectation.name, fmt::format("{}{}: {}", expectation.name,
-                                               unmet_text(expectation.kind), expectation.detail)});
+                                               unmet_text(expectation), expectation.what)});
     if (!run.divergence.empty())
         problems.push_back(
             {"not deterministic", run.divergence.substr(0, run.divergence.find('\n'))});
     if (run.outcome == Outcome::inconclusive) {
-        auto const reason = std::ranges::find_if(result.notices, [](kafka::Notice const& entry) {
-            return entry.untried && !entry.expected;
-        });
-        if (result.inconclusive_because.empty() && reason != result.notices.end())
+        auto const reason = std::ranges::find_if(result.findings, kafka::is_inconclusive);
+        if (result.inconclusive_because.empty() && reason != result.findings.end())
             problems.push_back({"inconclusive", reason->what, {}, reason->parts});
         else
             problems.push_back({"inconclusive", remark(run)});
@@ -187,8 +185,7 @@ std::string error_path_findings(CampaignResult const& result, std::size_t part, 
                                 : "the cell was not decided alone"));
         for (std::string const& cause : test_details(*run).causes)
             text += wrapped_message("  cause:   ", cause);
-        if (std::ranges::any_of(run->causes.value_or(Attributions{}),
-                                [](auto const& found) { return found.cause.name == "acks-1"; }))
+        if (std::ranges::contains(run->result.findings, "acks-1", &kafka::Finding::cause))
             text += wrapped_message("  hint:    ", "set acks=all in the producer");
         if (kafka::serving::is_first_commit(*cell))
             text += wrapped_message(
@@ -208,8 +205,9 @@ std::string error_path_findings(CampaignResult const& result, std::size_t part, 
             text += wrapped_message("  hint:    ",
                                     "if this work is optional, as for a cache, pass --accept " +
                                         shell_word(cell->dropped.front()));
-        for (kafka::Notice const& notice : run->result.notices)
-            if (notice.name == "acks-0-dropped" && notice.about.starts_with(cell->program + "["))
+        for (kafka::Finding const& notice :
+             from_source(run->result.findings, kafka::Finding::Source::notice))
+            if (notice.name == "acks-0-dropped" && notice.about().starts_with(cell->program + "["))
                 text += wrapped_message("  note:    ", notice.what);
         text += fmt::format("  repeat:  {}\n  explain: odradek explain {}\n\n",
                             repeat_command(*result.campaign, part, *run),
@@ -262,7 +260,7 @@ std::string test_notice_lines(std::vector<RunRecord const*> const& runs, std::st
             (fault_effects.contains(kind.first.name) && !with_fault_effects))
             continue;
         std::string message = prefix + without_quoted_lines(kind.first.what, kind.first.parts) +
-                              (kind.first.expected ? " (expected)" : "");
+                              (kind.first.is_allowed() ? " (expected)" : "");
         if (runs.size() > 1 && kind.first.name != "not-checked")
             message.insert(
                 message.size() - (message.ends_with(':') ? 1 : 0),

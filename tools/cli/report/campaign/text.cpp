@@ -178,7 +178,8 @@ std::string findings(CampaignResult const& result, Paint const& paint)
                             each.counts ? paint.warning(sim::one_line(each.name))
                                         : sim::one_line(each.name),
                             each.counts ? "never reached in" : "not reached so far in",
-                            result.campaign->count_text(each.runs));
+                            result.campaign->count_text(each.runs)) +
+                (each.counts ? "    " + sim::one_line(each.detail) + "\n" : "");
     text += inconclusive_lines(result);
     return text.empty() ? text : text + "\n";
 }
@@ -229,10 +230,10 @@ std::vector<NeverReached> never_reached(CampaignResult const& result)
     if (result.shard != Shard{})
         return all;
     for (Report const& report : result.reports)
-        if (report.runs.size() > 1 || result.campaign->is_guided())
-            for (std::string const& name : unreached(report.runs))
-                all.push_back({report.sweep->variants.front().scenario->name, name,
-                               report.runs.size(), has_all_runs(*result.campaign, report)});
+        for (SweepFinding const& each : unreached(report))
+            all.push_back({report.sweep->variants.front().scenario->name, each.name,
+                           report.runs.size(), has_all_runs(*result.campaign, report),
+                           each.detail});
     return all;
 }
 

@@ -212,13 +212,12 @@ std::string explain_json(ExplainReport const& report)
     if (report.account)
         json["account"] = account_json(*report.account);
     json["notices"] = Json::array();
-    for (kafka::Notice const& one : report.notices)
-        json["notices"].push_back({{"name", one.name}, {"about", one.about}, {"what", one.what}});
+    for (kafka::Finding const& one : report.notices)
+        json["notices"].push_back({{"name", one.name}, {"about", one.about()}, {"what", one.what}});
     json["complaints"] = Json::array();
     for (kafka::Finding const& complaint : report.complaints) {
         json["complaints"].push_back(complaint_json(complaint));
-        if (auto const* const found =
-                kafka::explain::attribution_of(complaint, report.causes))
+        if (auto const* const found = complaint.attribution.get())
             json["complaints"].back()["cause"] = cause_json(*found);
     }
     if (report.course)

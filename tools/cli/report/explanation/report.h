@@ -36,7 +36,6 @@ struct ExplainReport {
     kafka::Findings complaints;
     std::size_t chosen{0};  // Which of them is explained.
     sim::Instant end;       // Of the run.
-    Attributions causes;    // Of the violations of the chosen invariant.
 
     std::unique_ptr<kafka::explain::Chronicle> chronicle;  // Null: nothing went wrong.
     std::vector<kafka::explain::ToldStep> steps;
@@ -55,7 +54,7 @@ struct ExplainReport {
     std::vector<ProbableMoment> moments;  // Empty: nobody asked.
 
     // Of the run that is explained; of the first one when nothing went wrong.
-    std::vector<kafka::Notice> notices;
+    kafka::Findings notices;
     std::optional<kafka::check::RecordAccount> account;
     // What happened when nothing went wrong, or only a bound of a latency.
     std::optional<Course> course;

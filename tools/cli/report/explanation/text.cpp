@@ -150,8 +150,7 @@ private:
                             complaint.partition.empty() ? "" : ", " + complaint.partition,
                             extent_text(complaint.count, complaint.unit), when);
         text += paragraph("    ", 4, complaint.what);
-        if (auto const* const found =
-                kafka::explain::attribution_of(complaint, report_.causes))
+        if (auto const* const found = complaint.attribution.get())
             text += cause_lines(*found, complaint.is_allowed());
         return text + (report_.flaw ? flaw(*report_.flaw) : "") + "\n";
     }
@@ -161,7 +160,7 @@ private:
         constexpr std::size_t most = 3;
         std::string text;
         std::size_t count = 0;
-        for (kafka::Notice const& notice : report_.notices)
+        for (kafka::Finding const& notice : report_.notices)
             if (notice.name.starts_with("server-") && (count++ < most || full_))
                 text += paragraph("incident:", 2, notice.what);
         return text;
@@ -397,12 +396,10 @@ std::string course_text(Course const& course, std::size_t most)
 
 std::string well_text(ExplainReport const& report, std::size_t most, Paint const& paint)
 {
-    bool const untried =
-        std::any_of(report.notices.begin(), report.notices.end(),
-                    [](kafka::Notice const& one) { return one.untried && !one.expected; });
+    bool const untried = std::ranges::any_of(report.notices, kafka::is_inconclusive);
     bool const has_incidents =
         (report.account && report.account->lost + report.account->unreadable != 0) ||
-        std::any_of(report.notices.begin(), report.notices.end(), [](kafka::Notice const& one) {
+        std::any_of(report.notices.begin(), report.notices.end(), [](kafka::Finding const& one) {
             return one.name.starts_with("server-") || one.name == "client-errors" ||
                    one.name == "lost-work";
         });

@@ -97,8 +97,8 @@ void mark_unchecked_cells(ErrorPathTable& table, kafka::Scenario const& scenario
         // A recovery that was too slow for the table may have left no time for new inputs.
         if (cell.result == CellResult::survived && cell.progress == CellProgress::healed &&
             cell.doubt.empty() &&
-            std::ranges::count(cell.run->result.notices, "recovery-not-tested",
-                               &kafka::Notice::name) != 0)
+            find_named(cell.run->result.findings, kafka::Finding::Source::notice,
+                       "recovery-not-tested") != nullptr)
             cell.doubt = "no new input succeeded after the fault; raise application.drain";
         if (cell.result == CellResult::survived &&
             (is_unobserved || lacks_flow || !cell.doubt.empty()))

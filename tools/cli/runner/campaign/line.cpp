@@ -9,6 +9,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/causes/findings.h"
+#include "model/cluster/outcome/expectations.h"
 #include "tools/cli/runner/campaign/test_details.h"
 #include "tools/cli/runner/results/client_sum.h"
 #include "tools/cli/runner/results/counts.h"
@@ -24,8 +26,7 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 using kafka::ClientResult;
-using kafka::ExpectationResult;
-using Kind = ExpectationResult::Kind;
+using Kind = kafka::Finding::Source;
 
 Outcome outcome_named(std::string_view name)
 {
@@ -38,7 +39,7 @@ Outcome outcome_named(std::string_view name)
 
 Kind kind_named(std::string_view name)
 {
-    for (Kind const kind : {Kind::allow, Kind::require, Kind::metric, Kind::final_state})
+    for (Kind const kind : {Kind::allowance, Kind::requirement, Kind::bound, Kind::final_state})
         if (kind_name(kind) == name)
             return kind;
     throw std::runtime_error(fmt::format("unknown expectation kind \"{}\"", name));
@@ -55,11 +56,9 @@ void read_failure_cause(Json const& failure, RunRecord& record)
     found.owner = failure.value("workload", failure.value("about", ""));
     if (failure.contains("bound"))
         found.bound = failure["bound"].get<std::size_t>();
-    if (failure.contains("partition")) {
-        found.partition = failure["partition"];
-        found.violation = record.result.violations.size() - 1;
-    }
-    add_cause(record, &found);
+    found.partition = failure.value("partition", "");
+    kafka::explain::set_attribution(record.result.findings.back(), std::move(found));
+    record.has_searched_causes = true;
 }
 
 // ---- Expectations: of `sometimes` the names that were missed; of the others those that say more
@@ -69,19 +68,21 @@ void write_expectations(Json& json, RunRecord const& record)
 {
     std::optional<Json> unreached;
     Json others = Json::array();
-    for (ExpectationResult const& each : record.result.expectations) {
-        if (each.kind == Kind::sometimes) {
+    for (kafka::Finding const& each :
+         std::views::filter(record.result.findings, &kafka::Finding::is_expect_entry)) {
+        if (each.source == Kind::sometimes) {
             if (!unreached)
                 unreached = Json::array();
-            if (!each.held)
+            if (!each.is_met()) {
                 unreached->push_back(each.name);
-        } else if (!each.held || each.kind == Kind::require ||
-                   find_cause(record, each) != nullptr) {
-            others.push_back({{"kind", kind_name(each.kind)},
+                json["unreachedAt"][each.name] = each.place;  // The merge has no file to ask.
+            }
+        } else if (!each.is_met() || each.source == Kind::requirement || each.attribution) {
+            others.push_back({{"kind", kind_name(each.source)},
                               {"name", each.name},
-                              {"held", each.held},
-                              {"detail", each.detail}});
-            if (auto const* const found = find_cause(record, each)) {
+                              {"held", each.is_met()},
+                              {"detail", each.what}});
+            if (auto const* const found = each.attribution.get()) {
                 others.back()["cause"] = cause_json(*found);
                 if (each.bound)  // The bounds of two workloads can have the same name.
                     others.back()["bound"] = *each.bound;
@@ -100,16 +101,18 @@ void read_expectations(Json const& json, kafka::Scenario const& scenario, RunRec
         auto const missed = json["unreached"].get<std::vector<std::string>>();
         for (kafka::Sometimes const& each : scenario.expect.sometimes) {
             bool const held = std::find(missed.begin(), missed.end(), each.name) == missed.end();
-            record.result.expectations.push_back(
-                {Kind::sometimes, each.name, held, held ? "seen" : "not seen", false});
+            record.result.findings.push_back(
+                kafka::sometimes_finding(each, held, held ? "seen" : "not seen"));
+            std::string& place = record.result.findings.back().place;
+            place = json.value("unreachedAt", Json::object()).value(each.name, place);
         }
     }
     for (Json const& each : json.value("expectations", Json::array())) {
-        record.result.expectations.push_back(
-            {kind_named(each.at("kind").get<std::string>()), each.at("name").get<std::string>(),
-             each.at("held").get<bool>(), each.at("detail").get<std::string>(), false});
+        record.result.findings.push_back(kafka::Finding::expectation(
+            kind_named(each.at("kind").get<std::string>()), each.at("name").get<std::string>(),
+            each.at("held").get<bool>(), each.at("detail").get<std::string>()));
         if (each.contains("bound"))
-            record.result.expectations.back().bound = each["bound"].get<std::size_t>();
+            record.result.findings.back().bound = each["bound"].get<std::size_t>();
         read_failure_cause(each, record);
     }
 }
@@ -237,15 +240,21 @@ void read_times(Json const& json, RunRecord& record)
             record.groups->longest_delays[group] = sim::Duration{delay.get<std::int64_t>()};
 }
 
-// `list` has one entry for each notice or violation.
-template <class Message>
-Json with_message_parts(Json list, std::vector<Message> const& messages)
+// Adds the fields that only a line has. `list` begins with the findings of that source.
+Json with_line_fields(Json list, RunRecord const& record, kafka::Finding::Source source)
 {
-    for (std::size_t i = 0; i < messages.size(); ++i)
-        if (kafka::MessageParts const& parts = messages[i].parts; !parts.title.empty())
-            list.at(i)["parts"] = {{"title", parts.title},
-                                   {"detail", parts.detail},
-                                   {"quotedLines", parts.quoted_lines}};
+    std::size_t i = 0;
+    for (kafka::Finding const& finding : from_source(record.result.findings, source)) {
+        Json& entry = list.at(i++);
+        if (kafka::MessageParts const& parts = finding.parts; !parts.title.empty())
+            entry["parts"] = {{"title", parts.title},
+                              {"detail", parts.detail},
+                              {"quotedLines", parts.quoted_lines}};
+        if (finding.kind == kafka::FindingKind::unreached)
+            entry["unreachedAt"] = finding.place;
+        if (finding.kind == kafka::FindingKind::unreached && finding.step)
+            entry["step"] = *finding.step;
+    }
     return list;
 }
 
@@ -261,9 +270,17 @@ void read_notices(Json const& json, RunRecord& record)
     for (Json const& each : json.value("notices", Json::array())) {
         if (each.contains("view"))
             continue;
-        record.result.notices.push_back({each.at("name"), each.at("about"), each.at("what"),
-                                         each.at("untried"), each.at("expected")});
-        record.result.notices.back().parts = read_message_parts(each);
+        kafka::Finding& notice = record.result.findings.emplace_back(kafka::Finding::notice(
+            each.at("name"), each.at("about"), each.at("what"), each.at("untried")));
+        if (each.at("expected"))
+            notice.allow();
+        notice.parts = read_message_parts(each);
+        if (each.contains("unreachedAt")) {
+            notice.kind = kafka::FindingKind::unreached;
+            notice.place = each["unreachedAt"];
+        }
+        if (each.contains("step"))
+            notice.step = each["step"].get<std::uint32_t>();
         read_failure_cause(each, record);
     }
 }
@@ -271,8 +288,9 @@ void read_notices(Json const& json, RunRecord& record)
 void read_violations(Json const& json, RunRecord& record)
 {
     for (Json const& each : json.value("violations", Json::array())) {
-        kafka::check::Violation violation;
-        violation.name = each.at("name");
+        std::string const name = each.at("name");
+        kafka::Finding& violation = record.result.findings.emplace_back(
+            kafka::kind_of_failure(name), Kind::violation, name, "");
         violation.subject.group = each.value("group", "");
         violation.subject.workload = each.value("workload", "");
         violation.count = each.at("count");
@@ -282,9 +300,9 @@ void read_violations(Json const& json, RunRecord& record)
         violation.parts = read_message_parts(each);
         violation.because = each.at("because").get<std::vector<std::string>>();
         violation.events = each.at("events").get<decltype(violation.events)>();
-        record.result.violations.push_back(std::move(violation));
-        record.result.expected.push_back(each.at("expected"));
-        record.violation_partitions.push_back(each.at("partition"));
+        violation.partition = each.at("partition");
+        if (each.at("expected"))
+            violation.allow();
         read_failure_cause(each, record);
     }
 }
@@ -299,7 +317,8 @@ void read_records(Json const& json, RunRecord& record)
         record.outcome == Outcome::interrupted)
         return;
     kafka::check::RecordAccount& account = result.records.emplace();
-    for (kafka::check::Violation const& violation : result.violations)
+    for (kafka::Finding const& violation :
+         from_source(result.findings, kafka::Finding::Source::violation))
         if (violation.name == "lost-write" || violation.name == "unseen")
             account.lost += violation.count;
         else if (violation.name == "duplicate")
@@ -333,11 +352,13 @@ std::string write_run_line(RunLine const& line, Cost cost)
     json["digest"] = record.result.digest;
     json["endNs"] = record.result.end.ns;
     if (Json notices = notices_json(record); !notices.empty())
-        json["notices"] = with_message_parts(std::move(notices), record.result.notices);
-    if (!record.result.balance.empty())
-        json["balance"] = findings_json(record.result.balance);
-    if (!record.result.violations.empty())
-        json["violations"] = with_message_parts(violations_json(record), record.result.violations);
+        json["notices"] = with_line_fields(std::move(notices), record, Kind::notice);
+    if (auto const balance =
+            std::ranges::to<kafka::Findings>(from_source(record.result.findings, Kind::balance));
+        !balance.empty())
+        json["balance"] = findings_json(balance);
+    if (has_violation(record.result.findings))
+        json["violations"] = with_line_fields(violations_json(record), record, Kind::violation);
     write_expectations(json, record);
     if (!record.required_found.empty())
         json["requiredFound"] = record.required_found;
@@ -382,9 +403,10 @@ RunLine read_run_line(std::string_view text, Campaign const& campaign)
     record.result.digest = json.at("digest");
     record.result.end = sim::Instant{json.at("endNs").get<std::int64_t>()};
     read_notices(json, record);
-    record.result.balance = read_balance(json.value("balance", Json::array()));
+    record.result.findings.append_range(read_balance(json.value("balance", Json::array())));
     read_violations(json, record);
     read_expectations(json, *campaign.variant_of(part).scenario, record);
+    kafka::decide_verdict(record.result);
     record.required_found = json.value("requiredFound", std::vector<std::uint64_t>{});
     for (RunCount const& count : run_counts)
         record.result.*count.field = json.value(count.name, std::uint64_t{0});
@@ -418,7 +440,7 @@ void keep_little(RunRecord& record)
     for (WorkloadSum const& workload : workloads)
         record.result.clients.push_back(client_of(workload));
     record.result.client_errors.clear();
-    std::erase_if(record.result.balance, [](kafka::Finding const& finding) {
+    std::erase_if(record.result.findings, [](kafka::Finding const& finding) {
         return finding.kind == kafka::FindingKind::blocked_writes && finding.is_harmless();
     });
     record.result.properties.clear();

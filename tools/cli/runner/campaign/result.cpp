@@ -27,20 +27,11 @@ ExitCode worst_of(std::vector<Report> const& reports)
 // run.
 void judge_searches(Campaign const& campaign, Report& report)
 {
-    bool const complete = has_all_runs(campaign, report);
-    std::erase_if(report.findings,
-                  [&](SweepFinding const& each) { return !complete || !each.violates; });
-    if (!complete) {
-        if (report.code == ExitCode::violated && report.count(Outcome::violated) == 0)
-            report.code = ExitCode::inconclusive;
+    if (has_all_runs(campaign, report))
         return;
-    }
-    for (std::string const& name : unreached(report.runs)) {
-        report.findings.push_back(
-            {name, "this `sometimes` condition was not reached in any run", false});
-        if (report.code == ExitCode::held)
-            report.code = ExitCode::inconclusive;
-    }
+    report.findings.clear();
+    if (report.code == ExitCode::violated && report.count(Outcome::violated) == 0)
+        report.code = ExitCode::inconclusive;
 }
 
 }  // namespace

@@ -152,11 +152,12 @@ Json test_result_json(kafka::Scenario const& scenario, RunRecord const& record)
     auto const or_null = [](std::string const& text) { return text.empty() ? Json() : Json(text); };
     TestDetails const& details = test_details(record);
     Json violations = Json::array();
-    for (std::size_t i = 0; i < record.result.violations.size(); ++i) {
-        violations.push_back({{"name", record.result.violations[i].name},
-                              {"message", record.result.violations[i].what},
-                              {"expected", bool{record.result.expected[i]}}});
-        if (auto const* const found = find_cause(record, i))
+    for (kafka::Finding const& violation :
+         from_source(record.result.findings, kafka::Finding::Source::violation)) {
+        violations.push_back({{"name", violation.name},
+                              {"message", violation.what},
+                              {"expected", violation.is_allowed()}});
+        if (auto const* const found = violation.attribution.get())
             violations.back()["cause"] = cause_json(*found);
     }
     return {{"scenario", scenario.name},

@@ -15,7 +15,7 @@
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/values.h"
-#include "tools/cli/runner/loading/load.h"
+#include "tools/cli/runner/options/backend_choice.h"
 
 namespace odradek::cli {
 

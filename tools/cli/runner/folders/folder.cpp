@@ -350,6 +350,7 @@ SavedRun read_run_folder(std::string const& path)
     }
     saved.complete = json.contains("complete") && json["complete"] == true;
     saved.digest = text_of(json, "digest");
+    saved.outcome = text_of(json, "outcome");
     if (json.contains("events") && json["events"].is_number_unsigned())
         saved.events = json["events"].get<std::uint64_t>();
     if (!saved.complete && json.contains("endNs") && json["endNs"].is_number_integer())

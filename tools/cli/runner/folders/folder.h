@@ -95,6 +95,7 @@ struct SavedRun {
     std::uint64_t seed{0};
     bool complete{false};  // It ran to its end, and `digest` is its digest there.
     std::string digest;    // After `events` events. Empty: it was killed before it could say so.
+    std::string outcome;
     std::uint64_t events{0};
     std::optional<sim::Instant> end;  // Where it was stopped, if it was.
     std::string build;

@@ -94,19 +94,6 @@ kafka::ReadResult read_text(ScenarioText const& scenario, kafka::ReadOptions opt
     return read;
 }
 
-std::string choose_backend(std::string const& requested, kafka::Scenario const& scenario,
-                           std::string const& option)
-{
-    std::string const& own = scenario.storage.backend;
-    if (requested.empty() && own.starts_with("plugin:"))
-        throw usage_error(
-            fmt::format("/storage/backend of {} names a library, whose code would run",
-                        scenario.name),
-            fmt::format("if you trust it, set {} to {}; otherwise set it to memory", option,
-                        shell_word(own)));
-    return requested.empty() ? own : requested;
-}
-
 static bool needs_external_clients(kafka::ReadResult const& read)
 {
     return std::any_of(read.variants.begin(), read.variants.end(),

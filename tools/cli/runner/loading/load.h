@@ -24,11 +24,6 @@ ScenarioText find_scenario(std::string const& file);
 // Reads a text; files that it extends are looked for on disk, then in the gallery.
 kafka::ReadResult read_text(ScenarioText const& scenario, kafka::ReadOptions options);
 
-// The backend that the caller has asked for, or else the scenario's. A scenario is untrusted data,
-// so its plugin is never chosen: a UserError (64) tells the caller to name it in `option`.
-std::string choose_backend(std::string const& requested, kafka::Scenario const& scenario,
-                           std::string const& option);
-
 // What the file says with --set, --exhibit and --lenient-config applied; mistakes are in the
 // result. An external workload is an error, except in a run folder, which has its recording,
 // or for a command that starts programs.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <vector>
 
 #include <fmt/format.h>
@@ -75,7 +76,12 @@ std::shared_ptr<kafka::Scenario const> read_with(kafka::Scenario const& scenario
     }
     if (!problems.empty())
         throw UserError{ExitCode::invalid, std::string{option}, problems};
-    return std::make_shared<kafka::Scenario const>(std::move(read.variants.front()));
+    // The resolved text has neither the dropped values nor the places of the file.
+    kafka::Scenario& changed = read.variants.front();
+    changed.ignored = scenario.ignored;
+    for (auto [step, original] : std::views::zip(changed.timeline, scenario.timeline))
+        step.source = original.source;
+    return std::make_shared<kafka::Scenario const>(std::move(changed));
 }
 
 // A cluster creates all its processes at the start.

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/cluster/findings/finding_list.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/runner/results/findings/failure_counts.h"
 #include "tools/cli/runner/results/search_details.h"
@@ -21,15 +22,11 @@ std::vector<CauseCount> causes_in_run(RunRecord const& run)
                          std::string const& failure) {
         add_cause_counts(counts, {{cause, cause && cause->allowed, {failure}, 1, run.seed}});
     };
-    for (kafka::explain::Attribution const& found : run.causes.value_or(Attributions{})) {
-        // A notice does not fail a run.
-        bool const fails = found.violation ? !run.result.expected[*found.violation]
-                                           : std::ranges::count(run.result.notices, found.invariant,
-                                                                &kafka::Notice::name) == 0;
-        for (kafka::explain::Cause const& cause : found.causes())
-            if (cause.allowed || fails)
-                add(cause, found.invariant);
-    }
+    for (kafka::Finding const& finding : run.result.findings)
+        if (finding.attribution && !finding.is_measured())
+            for (kafka::explain::Cause const& cause : finding.attribution->causes())
+                if (cause.allowed || kafka::fails_run(finding))
+                    add(cause, finding.name);
     for (FailureCount const& kind : failures_by_cause(run))
         if (kind.cause->empty())
             add(std::nullopt, kind.name);

@@ -37,7 +37,7 @@ std::string brief_cause_lines(kafka::explain::Attribution const* found, std::str
 
 // The numbers of a single run would be mistaken for totals, so frequent notices have a general
 // text.
-std::string general_notice_text(kafka::Notice const& notice)
+std::string general_notice_text(kafka::Finding const& notice)
 {
     static std::map<std::string_view, std::string_view> const texts{
         {"client-errors", "client calls returned errors"},
@@ -71,9 +71,10 @@ std::map<std::pair<bool, std::string>, NoticeCount> count_notices(std::span<Repo
                 has_one_variant ? "" : title_of(report.sweep->variants[run.variant]) + ", ";
             std::vector<Remark> notices = remarks_of(run.result);
             if (!run.result.inconclusive_because.empty())
-                notices.push_back({{"stopped early", "", run.result.inconclusive_because, true}});
+                notices.push_back(
+                    {kafka::Finding::doubt("stopped early", "", run.result.inconclusive_because)});
             for (Remark const& notice : notices) {
-                NoticeCount& count = counts[{!notice.untried || notice.expected, notice.name}];
+                NoticeCount& count = counts[{!kafka::is_inconclusive(notice), notice.name}];
                 if (count.runs == 0)
                     count = {notice, fmt::format("{}seed {}", variant, run.seed)};
                 count.runs += std::exchange(count.last, &run) != &run ? 1 : 0;
@@ -101,13 +102,13 @@ void add_failure_entry(ScreenSection& section, RunRecord const& only, std::strin
     constexpr std::size_t always_shown = 3;
     bool const in_detail = section.entries.empty();
     std::string text = explanation(only, title + ": ", paint);
-    if (only.result.violations.empty())
+    if (!has_violation(only.result.findings))
         text = text.substr(0, text.size() - 1);  // Without the empty line.
     else
-        text = text.substr(0, text.find('\n') + 1) +
-               (in_detail || cause.empty() ? screen_lines(4, only.result.violations.front().what)
-                                           : "") +
-               brief_cause_lines(find_cause(only, 0), cause, in_detail);
+        text =
+            text.substr(0, text.find('\n') + 1) +
+            (in_detail || cause.empty() ? screen_lines(4, only.result.findings.front().what) : "") +
+            brief_cause_lines(only.result.findings.front().attribution.get(), cause, in_detail);
     std::vector<FailureCount> const kinds = count_failures({&only});
     section.entries.push_back({text + footer,
                                section.entries.empty()
@@ -176,7 +177,7 @@ ScreenSection sweep_notice_section(std::span<Report const> reports, bool counts_
         std::string const text = sim::one_line(fmt::format(
             "{}{} in {} of {} ({}): {}{}", conclusive ? "" : "inconclusive: ", name, count.runs,
             total, count.first_run, essential ? count.first.what : general_notice_text(count.first),
-            count.first.expected ? " (expected)" : ""));
+            count.first.is_allowed() ? " (expected)" : ""));
         // A detail is wrapped, so that its full height counts when the screen is fitted.
         bool const is_detail = !essential && relevance < Relevance::important;
         section.entries.push_back({is_detail ? paragraph("  ", 4, text) : "  " + text + "\n",
@@ -203,7 +204,7 @@ Relevance notice_relevance(std::string_view name)
         "idle-connection-dropped", "address-unreachable", "records-rejected", "records-deleted",
         "retention-pending", "retention-not-applied", "records-compacted", "compaction-pending",
         "replication-factor-lowered", "throttle-not-applied", "fault-never-injected",
-        "backend-untested",
+        "backend-untested", "step-never-came", "step-without-effect",
         // For external clients:
         "not-checked", "transactions-not-checked", "retry-not-checked", "sequence-reused",
         "probable-duplicates", "acks-0-dropped", "batch-replaced", "stale-committed-offset",

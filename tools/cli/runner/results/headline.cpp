@@ -173,11 +173,12 @@ std::string longest_outage(cli::RunRecord const& record)
 // Losses of consumers that no selected invariant covers.
 std::string lost_by_readers(kafka::RunResult const& result)
 {
-    auto const first = std::ranges::find_if(result.balance, kafka::is_consumer_loss);
-    if (first == result.balance.end())
+    auto balance = from_source(result.findings, kafka::Finding::Source::balance);
+    auto const first = std::ranges::find_if(balance, kafka::is_consumer_loss);
+    if (first == balance.end())
         return {};
     std::uint64_t count = 0;
-    for (kafka::Finding const& finding : result.balance)
+    for (kafka::Finding const& finding : balance)
         if (kafka::is_consumer_loss(finding) && finding.account == first->account)
             count += finding.count;
     return fmt::format("{} {} failed to process {}; Kafka itself lost none.",
@@ -187,16 +188,18 @@ std::string lost_by_readers(kafka::RunResult const& result)
 
 bool has_unprocessed_records(kafka::RunResult const& result)
 {
-    return std::ranges::any_of(result.balance, [](kafka::Finding const& finding) {
-        return finding.kind == kafka::FindingKind::lost ||
-               finding.kind == kafka::FindingKind::unread ||
-               finding.kind == kafka::FindingKind::dropped_jobs;
-    });
+    return std::ranges::any_of(from_source(result.findings, kafka::Finding::Source::balance),
+                               [](kafka::Finding const& finding) {
+                                   return finding.kind == kafka::FindingKind::lost ||
+                                          finding.kind == kafka::FindingKind::unread ||
+                                          finding.kind == kafka::FindingKind::dropped_jobs;
+                               });
 }
 
 std::string passing_sentence(cli::RunRecord const& record)
 {
-    for (kafka::Notice const& notice : record.result.notices)
+    for (kafka::Finding const& notice :
+         from_source(record.result.findings, kafka::Finding::Source::notice))
         if (notice.name == "programs-not-tested")
             return "The programs were not tested.";
     if (std::string lost = lost_by_readers(record.result); !lost.empty())
@@ -207,7 +210,8 @@ std::string passing_sentence(cli::RunRecord const& record)
                            ? "The programs violated no checked invariant, and Kafka lost no records"
                        : has_unprocessed_records(record.result) ? "Kafka lost no records"
                                                                 : "No records were lost";
-    for (kafka::Notice const& notice : record.result.notices)
+    for (kafka::Finding const& notice :
+         from_source(record.result.findings, kafka::Finding::Source::notice))
         if (notice.name == "recording-incomplete")
             text += " in the recorded part of the run";
     if (std::string const outage = longest_outage(record); !outage.empty())

@@ -24,12 +24,14 @@ static Relevance relevance_of_finding(kafka::Finding const& finding, kafka::RunR
 
 std::vector<Remark> remarks_of(kafka::RunResult const& result)
 {
-    kafka::Findings findings = result.balance;
+    auto findings = std::ranges::to<kafka::Findings>(
+        from_source(result.findings, kafka::Finding::Source::balance));
     std::ranges::stable_sort(findings, {}, [](kafka::Finding const& finding) {
         return std::pair{finding.is_harmless(), finding.kind};
     });
     auto const is_in_headline = [&](kafka::Finding const& outage) {
-        return outage.kind == kafka::FindingKind::blocked_writes && result.violations.empty() &&
+        return outage.kind == kafka::FindingKind::blocked_writes &&
+               !has_violation(result.findings) &&
                result.verdict == kafka::RunResult::Verdict::held &&
                std::ranges::none_of(findings, [&](kafka::Finding const& other) {
                    return kafka::is_consumer_loss(other) ||
@@ -39,12 +41,13 @@ std::vector<Remark> remarks_of(kafka::RunResult const& result)
     std::vector<Remark> remarks;
     for (kafka::Finding const& finding : findings)
         if (finding.kind != kafka::FindingKind::blocked_writes || !finding.is_harmless())
-            remarks.push_back({{finding.is_harmless() ? finding.name : finding.kind_name(),
-                                finding.account.empty() ? finding.topic() : finding.account,
-                                finding_text(finding)},
-                               relevance_of_finding(finding, result),
-                               is_in_headline(finding)});
-    for (kafka::Notice const& notice : result.notices)
+            remarks.push_back(
+                {kafka::Finding::note(finding.is_harmless() ? finding.name : finding.kind_name(),
+                                      finding.account.empty() ? finding.topic() : finding.account,
+                                      finding_text(finding)),
+                 relevance_of_finding(finding, result), is_in_headline(finding)});
+    for (kafka::Finding const& notice :
+         from_source(result.findings, kafka::Finding::Source::notice))
         remarks.push_back({notice});
     return remarks;
 }
@@ -53,20 +56,20 @@ std::vector<NoticeKind> notice_kinds(std::vector<RunRecord const*> const& runs)
 {
     std::vector<NoticeKind> kinds;
     for (RunRecord const* run : runs) {
-        std::vector<kafka::Notice const*> run_notices;
+        std::vector<kafka::Finding const*> run_notices;
         std::vector<Remark> const remarks = remarks_of(run->result);
         for (Remark const& notice : remarks) {
             // Steps have no names. A single run lists each step's notice; several runs merge them.
             auto const known =
                 std::find_if(kinds.begin(), kinds.end(), [&](NoticeKind const& kind) {
-                    return kind.first.name == notice.name && kind.first.about == notice.about &&
+                    return kind.first.name == notice.name && kind.first.about() == notice.about() &&
                            (runs.size() > 1 || kind.first.what == notice.what);
                 });
             if (known == kinds.end())
                 kinds.push_back({notice, run->seed, 1});
             else if (std::none_of(
-                         run_notices.begin(), run_notices.end(), [&](kafka::Notice const* entry) {
-                             return entry->name == notice.name && entry->about == notice.about;
+                         run_notices.begin(), run_notices.end(), [&](kafka::Finding const* entry) {
+                             return entry->name == notice.name && entry->about() == notice.about();
                          }))
                 ++known->runs;
             run_notices.push_back(&notice);
@@ -92,7 +95,7 @@ std::string notices_text(std::vector<RunRecord const*> const& runs, std::string 
                 ? ""
                 : fmt::format(" (seed {}; in {} of {} runs)", kind.seed, kind.runs, runs.size());
         text += fmt::format("  {}{}{}{}\n", prefix, painted,
-                            kind.first.expected ? " (expected)" : "", occurrence);
+                            kind.first.is_allowed() ? " (expected)" : "", occurrence);
     }
     return text.empty() ? text : text + "\n";
 }
@@ -100,8 +103,9 @@ std::string notices_text(std::vector<RunRecord const*> const& runs, std::string 
 std::string deciding_notices(kafka::RunResult const& result)
 {
     std::string names;
-    for (kafka::Notice const& notice : result.notices)
-        if (notice.untried && !notice.expected && names.find(notice.name) == std::string::npos)
+    for (kafka::Finding const& notice :
+         from_source(result.findings, kafka::Finding::Source::notice))
+        if (kafka::is_inconclusive(notice) && names.find(notice.name) == std::string::npos)
             names += (names.empty() ? "" : ", ") + notice.name;
     return names;
 }

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "model/cluster/findings/finding_list.h"
 #include "tools/cli/output/screen.h"
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/runner/runs/one_run.h"
@@ -14,7 +15,7 @@
 namespace odradek::cli {
 
 // A notice or a measured finding, as a line of a result. An outage that ended has none.
-struct Remark : kafka::Notice {
+struct Remark : kafka::Finding {
     std::optional<Relevance> relevance{};  // Set for a finding.
     bool is_in_headline{false};            // The longest outage of a run that passed.
 };
@@ -27,7 +28,7 @@ struct NoticeKind {
     std::uint64_t runs{0};
 
     // Whether the notice makes the run inconclusive.
-    bool decides() const { return first.untried && !first.expected; }
+    bool decides() const { return kafka::is_inconclusive(first); }
 };
 
 // Groups notices by name and subject. Those that make a run inconclusive come first.

@@ -12,7 +12,6 @@ namespace odradek::cli {
 
 namespace {
 
-using kafka::ExpectationResult;
 using kafka::RunResult;
 
 struct Figure {
@@ -64,10 +63,11 @@ std::vector<Figure> figures_of(RunRecord const& run)
     }
     for (BrokenLaw const& law : broken_laws({&run}))
         figures.push_back({law.name, counted(law.count, law.unit)});
-    for (ExpectationResult const& each : run.result.expectations)
-        figures.push_back({each.name, each.held             ? "held"
-                                      : each.detail.empty() ? "not met"
-                                                            : each.detail});
+    for (kafka::Finding const& each :
+         std::views::filter(run.result.findings, &kafka::Finding::is_expect_entry))
+        figures.push_back({each.name, each.is_met()       ? "held"
+                                      : each.what.empty() ? "not met"
+                                                          : each.what});
     for (Figure& figure : counts_of(run.result))
         figures.push_back(std::move(figure));
     return figures;

@@ -1,7 +1,6 @@
-#include "model/cluster/findings/notice_views.h"
+#include "tools/cli/runner/results/result_json.h"
 #include "tools/cli/runner/results/findings/finding_json.h"
 #include "tools/cli/runner/results/findings/run_findings.h"
-#include "tools/cli/runner/results/result_json.h"
 
 #include <utility>
 
@@ -13,6 +12,7 @@
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/results/counts.h"
 #include "tools/cli/runner/results/delays/delay_json.h"
+#include "tools/cli/runner/results/findings/notice_views.h"
 #include "tools/cli/runner/results/outage_numbers.h"
 #include "tools/cli/runner/results/record_numbers.h"
 #include "tools/cli/runner/results/required_acls.h"
@@ -24,7 +24,7 @@ namespace odradek::cli {
 namespace {
 
 using Json = nlohmann::ordered_json;
-using kafka::ExpectationResult;
+
 using kafka::RunResult;
 
 char const* name_of(sim::PropertyKind kind)
@@ -246,35 +246,34 @@ Json variant_json(Variant const& variant)
 
 }  // namespace
 
-std::string_view kind_name(ExpectationResult::Kind kind)
+std::string_view kind_name(kafka::Finding::Source expectation)
 {
-    switch (kind) {
-    case ExpectationResult::Kind::allow:
+    switch (expectation) {
+    case kafka::Finding::Source::allowance:
         return "allow";
-    case ExpectationResult::Kind::require:
+    case kafka::Finding::Source::requirement:
         return "require";
-    case ExpectationResult::Kind::sometimes:
+    case kafka::Finding::Source::sometimes:
         return "sometimes";
-    case ExpectationResult::Kind::metric:
+    case kafka::Finding::Source::bound:
         return "metric";
-    case ExpectationResult::Kind::final_state:
+    default:
         return "final";
     }
-    return "?";
 }
 
 Json notices_json(RunRecord const& run)
 {
     Json list = Json::array();
-    for (kafka::Notice const& notice : kafka::notices_with_views(run.result)) {
+    for (kafka::Finding const& notice : notices_with_views(run.result)) {
         list.push_back({{"name", notice.name},
-                        {"about", notice.about},
+                        {"about", notice.about()},
                         {"what", notice.what},
-                        {"untried", notice.untried},
-                        {"expected", notice.expected}});
-        if (auto const* const found = find_cause(run, notice))
+                        {"untried", notice.is_doubt()},
+                        {"expected", notice.is_allowed()}});
+        if (auto const* const found = notice.attribution.get())
             list.back()["cause"] = cause_json(*found);
-        if (list.size() > run.result.notices.size())
+        if (list.size() > count_from(run.result.findings, kafka::Finding::Source::notice))
             list.back()["view"] = true;
     }
     return list;
@@ -319,14 +318,14 @@ static Json outcomes_json(kafka::check::Account const& account)
 Json violations_json(RunRecord const& run)
 {
     Json list = Json::array();
-    for (std::size_t i = 0; i < run.result.violations.size(); ++i) {
-        kafka::check::Violation const& violation = run.result.violations[i];
+    for (kafka::Finding const& violation :
+         from_source(run.result.findings, kafka::Finding::Source::violation)) {
         list.push_back({
             {"name", violation.name},
-            {"partition", i < run.violation_partitions.size() ? run.violation_partitions[i] : ""},
+            {"partition", violation.partition},
             {"count", violation.count},
             {"unit", violation.unit},
-            {"expected", i < run.result.expected.size() && run.result.expected[i]},
+            {"expected", violation.is_allowed()},
             {"timeNs", violation.time.ns},
             {"what", violation.what},
             {"because", violation.because},
@@ -341,7 +340,7 @@ Json violations_json(RunRecord const& run)
                 {{"name", record.name},
                  {"offset", record.offset.value},
                  {"key", record.key ? Json(*record.key) : Json()}});
-        if (auto const* const found = find_cause(run, i))
+        if (auto const* const found = violation.attribution.get())
             list.back()["cause"] = cause_json(*found);
     }
     return list;
@@ -377,15 +376,16 @@ Json run_json(RunRecord const& run, std::string const& command)
     json["settleExtensionNs"] = result.settle_extension.ns;
     json["violations"] = violations_json(run);
     json["expectations"] = Json::array();
-    for (ExpectationResult const& expectation : result.expectations) {
-        json["expectations"].push_back({{"kind", kind_name(expectation.kind)},
+    for (kafka::Finding const& expectation :
+         std::views::filter(result.findings, &kafka::Finding::is_expect_entry)) {
+        json["expectations"].push_back({{"kind", kind_name(expectation.source)},
                                         {"name", expectation.name},
-                                        {"held", expectation.held},
-                                        {"vacuous", expectation.vacuous},
-                                        {"detail", expectation.detail}});
+                                        {"held", expectation.is_met()},
+                                        {"vacuous", expectation.is_vacuous},
+                                        {"detail", expectation.what}});
         if (expectation.measured)  // Times are in ns.
             json["expectations"].back()["measured"] = expectation.measured->value;
-        if (auto const* const found = find_cause(run, expectation))
+        if (auto const* const found = expectation.attribution.get())
             json["expectations"].back()["cause"] = cause_json(*found);
     }
     json["laws"] = Json::array();
@@ -463,7 +463,7 @@ std::string one_run_json(Sweep const& sweep, RunRecord const& record)
     Sweep const alone{"scenario.json", 1, {std::move(variant)}, "", sweep.options};
     Report report{&alone, {record}, false, {}, ExitCode::held};
     report.runs.front().variant = 0;
-    judge(report);
+    judge(report, sweep.run_count() > 1 ? RunShare::part : RunShare::all);
     return report_json(report);
 }
 

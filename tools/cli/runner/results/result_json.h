@@ -13,7 +13,7 @@ namespace odradek::cli {
 
 std::string report_json(Report const& report);
 
-std::string_view kind_name(kafka::ExpectationResult::Kind kind);  // "allow", "final".
+std::string_view kind_name(kafka::Finding::Source expectation);  // "allow", "final".
 
 // Of one run: what a report has of each.
 nlohmann::ordered_json run_json(RunRecord const& run, std::string const& command);

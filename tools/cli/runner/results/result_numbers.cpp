@@ -93,13 +93,11 @@ std::string perf_text(std::vector<RunRecord const*> const& runs)
 std::string sometimes_text(std::vector<RunRecord const*> const& runs)
 {
     std::string text;
-    auto const& first = runs.front()->result.expectations;
-    for (kafka::ExpectationResult const& expectation : first) {
-        if (expectation.kind != kafka::ExpectationResult::Kind::sometimes)
-            continue;
+    for (kafka::Finding const& expectation :
+         from_source(runs.front()->result.findings, kafka::Finding::Source::sometimes)) {
         text +=
             runs.size() == 1
-                ? fmt::format("    condition \"{}\": {}\n", expectation.name, expectation.detail)
+                ? fmt::format("    condition \"{}\": {}\n", expectation.name, expectation.what)
                 : fmt::format("    condition \"{}\": reached in {} of {} seeds\n", expectation.name,
                               times_reached(runs, expectation.name), runs.size());
     }
@@ -155,11 +153,11 @@ std::vector<std::string> untested_laws(std::vector<RunRecord const*> const& runs
 std::vector<std::string> untested_states(std::vector<RunRecord const*> const& runs)
 {
     std::vector<std::string> names;
-    for (kafka::ExpectationResult const& each : runs.front()->result.expectations)
-        if (std::all_of(runs.begin(), runs.end(), [&](RunRecord const* run) {
-                auto const& all = run->result.expectations;
+    for (kafka::Finding const& each : runs.front()->result.findings)
+        if (each.is_vacuous && std::all_of(runs.begin(), runs.end(), [&](RunRecord const* run) {
+                auto const& all = run->result.findings;
                 return std::any_of(all.begin(), all.end(), [&](auto const& other) {
-                    return other.name == each.name && other.vacuous;
+                    return other.name == each.name && other.is_vacuous;
                 });
             }))
             names.push_back(each.name);

@@ -111,9 +111,9 @@ std::string violated_names(Report const& report, SummaryRuns const& runs)
         for (BrokenLaw const& total : totals)
             if (total.name == kind.name)
                 name += " (" + counted(total.count, total.unit) + ")";
-        for (kafka::ExpectationResult const& entry : kind.first->result.expectations)
-            if (entry.name == kind.name && !entry.held &&
-                entry.kind == kafka::ExpectationResult::Kind::require)
+        for (kafka::Finding const& entry : kind.first->result.findings)
+            if (entry.name == kind.name && entry.is_unmet() &&
+                entry.source == kafka::Finding::Source::requirement)
                 name = "missing required " + kind.name;
         (kind.expected ? expected : failed).push_back(name);
     }
@@ -128,12 +128,13 @@ std::string harm_names(SummaryRuns const& runs)
 {
     std::set<kafka::FindingKind> kinds;
     for (RunRecord const* run : runs)
-        for (kafka::Finding const& finding : run->result.balance)
+        for (kafka::Finding const& finding :
+             from_source(run->result.findings, kafka::Finding::Source::balance))
             if (run->outcome == Outcome::held && !finding.is_harmless() && !finding.is_allowed())
                 kinds.insert(finding.kind);
     std::vector<std::string> names;
     for (kafka::FindingKind const kind : kinds)
-        names.emplace_back(kafka::finding_kind_names.at(static_cast<std::size_t>(kind)));
+        names.emplace_back(row_of(kind).name);
     return first_few(names);
 }
 
@@ -144,7 +145,7 @@ std::string consumer_loss(SummaryRuns const& runs)
     std::size_t affected = 0;
     for (RunRecord const* run : runs) {
         std::uint64_t const before = records;
-        for (kafka::Finding const& finding : kafka::list_findings(run->result, {}))
+        for (kafka::Finding const& finding : run->result.findings)
             records += kafka::is_consumer_loss(finding) ? finding.count : 0;
         affected += records != before ? 1 : 0;
     }
@@ -186,6 +187,8 @@ std::string verdict_lines(Report const& report, SummaryRuns const& runs, Paint c
     std::size_t const planned = report.sweep->run_count();
     bool const single = planned == 1 && runs.size() == 1;
     auto const outcome = [&](Paint const& with) {
+        if (single && report.code == ExitCode::inconclusive)
+            return word(Outcome::inconclusive, with);
         return single ? word(*runs.front(), with) : outcome_counts(runs, planned, with);
     };
     std::string const variant =
@@ -197,7 +200,8 @@ std::string verdict_lines(Report const& report, SummaryRuns const& runs, Paint c
           report.code == ExitCode::held ? harm_names(runs) : ""})
         line += names.empty() ? "" : "  " + names;
     std::string headline = single ? report::headline_of(*runs.front()) : total_loss(runs);
-    if (single && runs.front()->outcome == Outcome::held && !has_harm(*runs.front()))
+    if (single && runs.front()->outcome == Outcome::held && report.findings.empty() &&
+        !has_harm(*runs.front()))
         line += "  " + std::exchange(headline, {});
     // Color is added after wrapping, so that it does not move line breaks.
     std::string text = screen_lines(2, line, 4);
@@ -221,8 +225,9 @@ void show_delays(ScreenSection& section, Report const& report)
     if (report.runs.empty())
         return;
     if (featured != nullptr &&
-        std::ranges::any_of(featured->result.violations,
-                            [](auto const& entry) { return entry.name != "work-mostly-fails"; })) {
+        std::ranges::any_of(featured->result.findings, [](auto const& entry) {
+            return entry.is_violation() && entry.name != "work-mostly-fails";
+        })) {
         if (auto const delays = notable_delays(featured->result);
             featured->result.faults == 0 && !delays.empty())
             section.entries.push_back({screen_lines(2, delay_sentence(delays.front())),
@@ -243,10 +248,11 @@ void show_allowed_causes(ScreenSection& section, Report const& report)
 {
     std::set<std::string> seen;
     for (RunRecord const& run : report.runs)
-        for (std::size_t i = 0; i < run.result.violations.size() && is_only_accepted(report, run);
-             ++i)
-            if (auto const* const found = find_cause(run, i);
-                found != nullptr && !found->cause.allowed && seen.insert(found->cause.name).second)
+        for (kafka::Finding const& violation :
+             from_source(run.result.findings, kafka::Finding::Source::violation))
+            if (auto const* const found = violation.attribution.get();
+                found != nullptr && is_only_accepted(report, run) && !found->cause.allowed &&
+                seen.insert(found->cause.name).second)
                 section.entries.push_back(
                     {screen_lines(2, fmt::format("accepted: {}; cause: {}", found->invariant,
                                                  found->cause.name)),
@@ -277,20 +283,23 @@ void show_notices(ScreenSection& section, Report const& report)
         SummaryRuns const runs = report.of_variant(v);
         for (NoticeKind const& kind : notice_kinds(runs)) {
             Remark const& notice = kind.first;
+            // A step that no run has reached is among the failures.
             if (is_among_symptoms(runs, notice.what) ||
+                (notice.kind == kafka::FindingKind::unreached && runs.size() == 1 &&
+                 !report.findings.empty()) ||
                 (report.sweep->run_count() == 1 && notice.is_in_headline))
                 continue;
             std::string text = run_prefix(report, v, kind.seed) + notice.what;
-            if (notice.expected)
+            if (notice.is_allowed())
                 text += " (expected)";
             bool const first = seen.insert(notice.name + (kind.decides() ? "!" : "")).second;
             Relevance const relevance =
-                kind.decides() || (notice.step && notice.untried)
+                kind.decides() || (notice.step && notice.is_doubt())
                     ? Relevance::essential
                     : notice.relevance.value_or(notice_relevance(notice.name));
             bool const is_needed =
                 repeated.size() < 2 && (notice.step || notice.relevance == Relevance::harm ||
-                                        has_failed_sends(runs, notice.about));
+                                        has_failed_sends(runs, notice.about()));
             (first ? section.entries : repeated)
                 .push_back({screen_lines(2, text, 4),
                             first ? relevance : std::min(relevance, important_if(is_needed)),
@@ -321,10 +330,11 @@ ScreenSection verdict_section(Report const& report, SummaryRuns const& runs, Pai
             section.entries.push_back(
                 {screen_lines(2, title + first_few(names)), Relevance::important});
     };
-    if (report.sweep->run_count() == 1)  // With more runs, report.findings lists these.
-        add_names("not reached: ", unreached(report.runs));
-    else if (runs.size() > 1 && runs.size() < report.sweep->run_count())
-        add_names("not reached so far: ", unreached(report.runs));
+    std::vector<std::string> missed;
+    for (SweepFinding const& finding : unreached(report))
+        missed.push_back(finding.name);
+    if (runs.size() < report.sweep->run_count())  // Afterwards, report.findings lists these.
+        add_names("not reached so far: ", missed);
     if (runs.empty())
         return section;
     add_names("expectations with nothing to check: ", untested_states(runs));
@@ -333,7 +343,7 @@ ScreenSection verdict_section(Report const& report, SummaryRuns const& runs, Pai
     return section;
 }
 
-std::string missing_record_lines(kafka::check::Violation const& violation)
+std::string missing_record_lines(kafka::Finding const& violation)
 {
     constexpr std::size_t max_shown = 3;
     std::string list;
@@ -347,20 +357,17 @@ std::string missing_record_lines(kafka::check::Violation const& violation)
     return list.empty() ? "" : screen_lines(4, list);
 }
 
-std::string violation_lines(Report const& report, RunRecord const& run, std::size_t index,
-                            bool in_detail)
+std::string violation_lines(Report const& report, RunRecord const& run,
+                            kafka::Finding const& violation, bool in_detail)
 {
-    kafka::Finding const violation = explainable_findings(run)[index];
     std::string text =
         screen_lines(2, run_prefix(report, run.variant, run.seed) + violation.name +
                             (violation.partition.empty() ? "" : ", " + violation.partition) +
                             extent_text(violation.count, violation.unit) +
                             (violation.is_allowed() ? " (expected)" : ""));
     if (in_detail)
-        text += screen_lines(4, violation.what);
-    if (in_detail && index < run.result.violations.size())
-        text += missing_record_lines(run.result.violations[index]);
-    auto const* const found = find_cause(run, index);
+        text += screen_lines(4, violation.what) + missing_record_lines(violation);
+    auto const* const found = violation.attribution.get();
     if (found == nullptr)
         return text;
     kafka::explain::Cause const& cause = found->cause;
@@ -389,24 +396,25 @@ void show_violations(ScreenSection& section, Report const& report, RunRecord con
                      bool in_detail)
 {
     std::set<std::string> causes;
-    if (auto const index = featured_violation(featured);
-        index && *index < featured.result.violations.size()) {
+    kafka::Findings const all = explainable_findings(featured);
+    if (auto const index = featured_violation(featured); index && all[*index].is_violation()) {
         section.entries.push_back(
-            {violation_lines(report, featured, *index, in_detail), Relevance::essential});
-        if (auto const* const found = find_cause(featured, *index))
-            causes.insert(found->cause.name);
+            {violation_lines(report, featured, all[*index], in_detail), Relevance::essential});
+        causes.insert(all[*index].cause);
+        causes.erase("");
     }
     std::size_t total = 0;
     for (RunRecord const& run : report.runs) {
-        total += run.result.violations.size();
+        total += count_from(run.result.findings, kafka::Finding::Source::violation);
         if (!has_failed(run))
             continue;
-        for (std::size_t i = 0; i < run.result.violations.size(); ++i)
-            if (auto const* const found = find_cause(run, i);
-                found != nullptr && !run.result.expected[i] &&
+        for (kafka::Finding const& violation :
+             from_source(run.result.findings, kafka::Finding::Source::violation))
+            if (auto const* const found = violation.attribution.get();
+                found != nullptr && !violation.is_allowed() &&
                 causes.insert(found->cause.name).second)
                 section.entries.push_back(
-                    {violation_lines(report, run, i, false),
+                    {violation_lines(report, run, violation, false),
                      important_if(is_known_bug(*found) || causes.size() <= 2),
                      fmt::format("{} ({})", found->invariant, found->cause.name)});
     }
@@ -432,10 +440,10 @@ ScreenSection cause_section(Report const& report, bool in_detail, Paint const& p
         run != nullptr && section.entries.empty()) {
         show_violations(section, report, *run, in_detail);
         std::string const prefix = run_prefix(report, run->variant, run->seed);
-        for (kafka::ExpectationResult const& entry : run->result.expectations)
-            if (!entry.held && entry.kind != kafka::ExpectationResult::Kind::sometimes) {
-                add_unmet(prefix + entry.name + unmet_text(entry.kind) + ": " + entry.detail);
-                if (auto const* const found = find_cause(*run, entry))
+        for (kafka::Finding const& entry : run->result.findings)
+            if (entry.is_unmet()) {
+                add_unmet(prefix + entry.name + unmet_text(entry) + ": " + entry.what);
+                if (auto const* const found = entry.attribution.get())
                     for (kafka::explain::Cause const& cause : found->causes())
                         section.entries.back().text +=
                             screen_lines(4, "cause: " + cause_title(cause));

@@ -114,42 +114,6 @@ std::string failing_causes_text(RunRecord const& record)
     return text;
 }
 
-Attribution const* find_cause(RunRecord const& record, std::size_t violation)
-{
-    if (record.causes)
-        for (Attribution const& found : *record.causes)
-            if (found.violation == violation)
-                return &found;
-    return nullptr;
-}
-
-Attribution const* find_cause(RunRecord const& record, kafka::ExpectationResult const& final_state)
-{
-    if (!record.causes || (final_state.kind != kafka::ExpectationResult::Kind::final_state &&
-                           final_state.kind != kafka::ExpectationResult::Kind::metric))
-        return nullptr;
-    kafka::Finding failure({}, kafka::Finding::Source::final_state, final_state.name, "");
-    failure.bound = final_state.bound;
-    return kafka::explain::attribution_of(failure, *record.causes);
-}
-
-Attribution const* find_cause(RunRecord const& record, kafka::Notice const& notice)
-{
-    kafka::Finding failure({}, kafka::Finding::Source::notice, notice.name, "");
-    failure.subject.workload = notice.about;
-    return record.causes ? kafka::explain::attribution_of(failure, *record.causes) : nullptr;
-}
-
-void add_cause(RunRecord& record, Attribution const* found)
-{
-    if (found == nullptr)
-        return;
-    Attribution& copy =
-        (record.causes ? *record.causes : record.causes.emplace()).emplace_back(*found);
-    if (copy.violation)
-        copy.violation = record.result.violations.size() - 1;
-}
-
 std::string cause_lines(Attribution const& found, bool expected, bool repeated)
 {
     std::string text =

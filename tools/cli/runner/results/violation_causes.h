@@ -10,14 +10,6 @@
 
 namespace odradek::cli {
 
-// The cause of a failure, or null if none was found.
-kafka::explain::Attribution const* find_cause(RunRecord const& record, std::size_t violation);
-kafka::explain::Attribution const* find_cause(RunRecord const& record,
-                                              kafka::ExpectationResult const& final_state);
-kafka::explain::Attribution const* find_cause(RunRecord const& record, kafka::Notice const& notice);
-void add_cause(RunRecord& record,
-               kafka::explain::Attribution const* found);  // Explains the record's last failure.
-
 bool is_known_bug(kafka::explain::Attribution const& found);
 // The name of the cause, with the ticket and the fixed version of a bug.
 std::string cause_title(kafka::explain::Attribution const& found);

@@ -14,13 +14,12 @@
 
 namespace odradek::cli {
 
-using kafka::ExpectationResult;
-
 std::vector<BrokenLaw> broken_laws(std::vector<RunRecord const*> const& runs)
 {
     std::vector<BrokenLaw> laws;
     for (RunRecord const* run : runs)
-        for (kafka::check::Violation const& violation : run->result.violations) {
+        for (kafka::Finding const& violation :
+             from_source(run->result.findings, kafka::Finding::Source::violation)) {
             auto const known = std::find_if(laws.begin(), laws.end(), [&](BrokenLaw const& law) {
                 return law.name == violation.name;
             });
@@ -75,14 +74,14 @@ std::string remark(RunRecord const& run)
 {
     std::string text = violations_text({&run});
     auto const add = [&](std::string const& more) { text += (text.empty() ? "" : "; ") + more; };
-    for (ExpectationResult const& expectation : run.result.expectations) {
-        using Kind = ExpectationResult::Kind;
-        if (expectation.kind == Kind::require && expectation.held)
-            add(fmt::format("required: {}", expectation.detail));
-        else if (expectation.kind == Kind::sometimes && !expectation.held)
-            add(fmt::format("not reached: {}", expectation.name));
-        else if (!expectation.held)
-            add(fmt::format("{}: {}", expectation.name, expectation.detail));
+    for (kafka::Finding const& entry : run.result.findings) {
+        using From = kafka::Finding::Source;
+        if (entry.source == From::requirement && entry.is_met())
+            add(fmt::format("required: {}", entry.what));
+        else if (entry.source == From::sometimes && !entry.is_met())
+            add(fmt::format("not reached: {}", entry.name));
+        else if (entry.is_unmet())
+            add(fmt::format("{}: {}", entry.name, entry.what));
     }
     if (!run.result.inconclusive_because.empty())
         add(run.result.inconclusive_because);
@@ -122,12 +121,12 @@ std::string outcomes_text(std::vector<RunRecord const*> const& runs, std::uint64
     return outcome_counts(runs, planned, paint) + (violations.empty() ? "" : "  " + violations);
 }
 
-char const* unmet_text(ExpectationResult::Kind kind)
+char const* unmet_text(kafka::Finding const& expectation)
 {
-    switch (kind) {
-    case ExpectationResult::Kind::require:
+    switch (expectation.source) {
+    case kafka::Finding::Source::requirement:
         return " is required but did not occur";
-    case ExpectationResult::Kind::allow:
+    case kafka::Finding::Source::allowance:
         return " occurred more often than allowed";
     default:
         return " is not met";
@@ -138,13 +137,10 @@ std::string explanation(RunRecord const& run, std::string const& whose, Paint co
 {
     std::string text;
     std::set<std::string> described;
-    for (std::size_t i = 0; i < run.result.violations.size(); ++i) {
-        kafka::check::Violation const& violation = run.result.violations[i];
-        bool const expected = i < run.result.expected.size() && run.result.expected[i];
-        std::string const partition =
-            i < run.violation_partitions.size() && !run.violation_partitions[i].empty()
-                ? ", " + run.violation_partitions[i]
-                : std::string{};
+    for (kafka::Finding const& violation :
+         from_source(run.result.findings, kafka::Finding::Source::violation)) {
+        bool const expected = violation.is_allowed();
+        std::string const partition = violation.partition.empty() ? "" : ", " + violation.partition;
         // A proof has its moments, and what is judged in the end has none.
         std::string const when = violation.because.empty() && violation.time < run.result.end
                                      ? ", at " + to_string(violation.time)
@@ -155,23 +151,25 @@ std::string explanation(RunRecord const& run, std::string const& whose, Paint co
                             expected ? " (expected)" : "", sim::one_line(violation.what));
         for (std::string const& fact : violation.because)
             text += fmt::format("      {}\n", sim::one_line(fact));
-        if (auto const* const found = find_cause(run, i))
+        if (auto const* const found = violation.attribution.get())
             text +=
                 cause_lines(*found, expected,
                             !described.insert(found->cause.name + found->cause.evidence).second);
     }
-    for (ExpectationResult const& expectation : run.result.expectations) {
-        auto const* const found = find_cause(run, expectation);
-        if (!expectation.held && expectation.kind != ExpectationResult::Kind::sometimes)
+    for (kafka::Finding const& expectation :
+         std::views::filter(run.result.findings, &kafka::Finding::is_expect_entry)) {
+        auto const* const found = expectation.attribution.get();
+        if (expectation.is_unmet())
             text += fmt::format("  {}{}{}: {}\n", whose, paint.bad(sim::one_line(expectation.name)),
-                                unmet_text(expectation.kind), sim::one_line(expectation.detail));
+                                unmet_text(expectation), sim::one_line(expectation.what));
         if (found != nullptr && found->accepted)
             text += fmt::format("  {}{}: {}\n", whose, expectation.name,
-                                sim::one_line(expectation.detail));
+                                sim::one_line(expectation.what));
         else if (found != nullptr)
             text += fmt::format("    cause: {}\n", cause_title(*found));
     }
-    for (kafka::Finding const& finding : run.result.balance)
+    for (kafka::Finding const& finding :
+         from_source(run.result.findings, kafka::Finding::Source::balance))
         if (kafka::fails_run(finding))
             text += fmt::format("  {}{}: {}\n", whose, paint.bad(finding.name),
                                 sim::one_line(finding.sentence()));

@@ -44,7 +44,7 @@ std::string outcome_counts(std::vector<RunRecord const*> const& runs, std::uint6
                            Paint const& paint);
 
 // Follows the name of an unmet expectation: " is not met".
-char const* unmet_text(kafka::ExpectationResult::Kind kind);
+char const* unmet_text(kafka::Finding const& expectation);
 
 // Describes an internal error or nondeterminism; empty if the run has neither.
 std::string internal_failure_text(RunRecord const& run, std::string const& whose,

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "model/cluster/findings/finding_list.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
@@ -199,18 +200,6 @@ void find_missing_violations(Report& report)
     }
 }
 
-void find_unreached(Report& report)
-{
-    if (report.runs.size() < 2 || report.runs.size() < report.sweep->run_count())
-        return;  // A single run only reports it.
-    for (std::string const& name : unreached(report.runs))
-        report.findings.push_back(
-            {name,
-             fmt::format("this `sometimes` condition was not reached in any of the {} runs",
-                         report.runs.size()),
-             false});
-}
-
 }  // namespace
 
 bool has_failed(RunRecord const& record)
@@ -223,37 +212,41 @@ std::size_t times_reached(std::vector<RunRecord const*> const& runs, std::string
 {
     return static_cast<std::size_t>(
         std::count_if(runs.begin(), runs.end(), [&](RunRecord const* run) {
-            auto const& all = run->result.expectations;
-            return std::any_of(all.begin(), all.end(), [&](kafka::ExpectationResult const& each) {
-                return each.kind == kafka::ExpectationResult::Kind::sometimes && each.held &&
+            return std::ranges::any_of(run->result.findings, [&](kafka::Finding const& each) {
+                return each.source == kafka::Finding::Source::sometimes && each.is_met() &&
                        each.name == name;
             });
         }));
 }
 
-std::vector<std::string> unreached(std::vector<RunRecord> const& runs)
+std::vector<SweepFinding> unreached(Report const& report)
 {
-    std::vector<std::string> names;
-    std::set<std::string_view> known;
-    std::set<std::string_view> reached;
-    for (RunRecord const& run : runs)
-        for (kafka::ExpectationResult const& expectation : run.result.expectations) {
-            if (expectation.kind != kafka::ExpectationResult::Kind::sometimes)
-                continue;
-            if (known.insert(expectation.name).second)
-                names.push_back(expectation.name);
-            if (expectation.held)
-                reached.insert(expectation.name);
-        }
-    std::erase_if(names, [&](std::string const& name) { return reached.contains(name); });
-    return names;
+    std::vector<SweepFinding> all;
+    std::vector<Variant> const& variants = report.sweep->variants;
+    std::vector<RunRecord const*> all_runs;
+    for (RunRecord const& run : report.runs)
+        all_runs.push_back(&run);
+    for (std::size_t v = 0; v < variants.size(); ++v) {
+        std::vector<kafka::Findings const*> runs;
+        for (RunRecord const* run : report.of_variant(v))
+            if (run->outcome != Outcome::broken)
+                runs.push_back(&run->result.findings);
+        for (kafka::Finding const& doubt : kafka::never_reached(runs))
+            if (times_reached(all_runs, doubt.about()) == 0)
+                all.push_back(
+                    {doubt.about(),
+                     (variants.size() > 1 ? variant_text(variants[v]) + ": " : "") + doubt.what,
+                     false});
+    }
+    return all;
 }
 
-void judge(Report& report)
+void judge(Report& report, RunShare share)
 {
     report.findings.clear();
     find_missing_violations(report);
-    find_unreached(report);
+    if (share == RunShare::all && report.runs.size() >= report.sweep->run_count())
+        report.findings.append_range(unreached(report));
     auto const finds = [&](bool violates) {
         return std::any_of(
             report.findings.begin(), report.findings.end(),

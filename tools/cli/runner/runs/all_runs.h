@@ -65,7 +65,7 @@ struct Sweep {
 
 // Something that only many runs together can show.
 struct SweepFinding {
-    std::string name;      // Of the violation required, or of the `sometimes`.
+    std::string name;      // Of the violation required, or of the `sometimes` or step.
     std::string detail;    // In words.
     bool violates{false};  // Else it leaves the sweep inconclusive.
 };
@@ -89,11 +89,14 @@ bool has_failed(RunRecord const& record);
 
 // In how many of the runs it was seen, of what is to be seen sometimes.
 std::size_t times_reached(std::vector<RunRecord const*> const& runs, std::string const& name);
-// What was to be seen sometimes and was not, in any of the runs.
-std::vector<std::string> unreached(std::vector<RunRecord> const& runs);
+// The steps that took effect in none of a variant's runs so far, and the `sometimes` that no run of
+// any variant has reached.
+std::vector<SweepFinding> unreached(Report const& report);
 
+// Whether the report has all runs of its command. Another run may reach what a part has missed.
+enum class RunShare : std::uint8_t { all, part };
 // Fills in findings and code.
-void judge(Report& report);
+void judge(Report& report, RunShare share = RunShare::all);
 
 char const* verdict_word(ExitCode code);  // "PASS", "FAIL", ...
 

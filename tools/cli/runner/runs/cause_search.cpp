@@ -7,6 +7,7 @@
 #include "model/base/config/keys.h"
 #include "model/base/config/values.h"
 #include "model/causes/acceptance.h"
+#include "model/causes/findings.h"
 #include "model/causes/setting_search.h"
 #include "tools/cli/host/signals.h"
 
@@ -16,15 +17,13 @@ namespace {
 
 bool is_cause_search_interrupted() { return interrupted_flag().load(); }
 
-Attributions warn_if_search_fails(std::uint64_t seed, std::function<Attributions()> const& search)
+void warn_if_search_fails(std::uint64_t seed, std::function<void()> const& search)
 {
-    Attributions found;
     RunRecord reruns;
-    keep_failure(reruns, [&] { found = search(); });
+    keep_failure(reruns, search);
     if (reruns.outcome == Outcome::broken)
         fmt::print(stderr, "warning: the search for causes failed for seed {}: {}\n", seed,
                    reruns.error);
-    return found;
 }
 
 // The places in a scenario that can enable the cause.
@@ -61,12 +60,14 @@ void mark_assumption(kafka::explain::Cause& cause, kafka::Assumptions const& ass
 
 void mark_assumptions(RunRecord& record, kafka::Assumptions const& assumptions)
 {
-    if (!record.causes || assumptions.reasons.empty())
-        return;
-    for (kafka::explain::Attribution& found : *record.causes) {
+    for (kafka::Finding& finding : record.result.findings) {
+        if (!finding.attribution || assumptions.reasons.empty())
+            continue;
+        kafka::explain::Attribution found = *finding.attribution;
         mark_assumption(found.cause, assumptions);
         for (kafka::explain::Cause& other : found.other_causes)
             mark_assumption(other, assumptions);
+        kafka::explain::set_attribution(finding, std::move(found));
     }
 }
 
@@ -75,25 +76,26 @@ void mark_assumptions(RunRecord& record, kafka::Assumptions const& assumptions)
 Attributions causes_of(kafka::explain::FailedRun const& run,
                        std::vector<std::string> const& invariants)
 {
-    return warn_if_search_fails(run.seed, [&] {
-        Attributions all =
-            kafka::explain::attribute_violations(run, invariants, is_cause_search_interrupted);
+    Attributions all;
+    warn_if_search_fails(run.seed, [&] {
+        all = kafka::explain::attribute_violations(run, invariants, is_cause_search_interrupted);
         for (kafka::explain::Attribution& found : all)
             found.set_causes(found.causes());
-        return all;
     });
+    return all;
 }
 
 void accept_causes(RunRecord& record, kafka::explain::FailedRun const& run,
                    std::function<bool()> const& must_stop)
 {
-    if (record.causes || !kafka::explain::is_repeatable(*run.scenario) ||
+    if (record.has_searched_causes || !kafka::explain::is_repeatable(*run.scenario) ||
         !kafka::explain::needs_causes(run.scenario->expect, record.result))
         return;
-    record.causes = warn_if_search_fails(run.seed, [&] {
-        return kafka::explain::find_and_accept_causes(
-            run, record.violation_partitions, record.result,
-            [&] { return is_cause_search_interrupted() || (must_stop && must_stop()); });
+    record.has_searched_causes = true;
+    warn_if_search_fails(run.seed, [&] {
+        kafka::explain::find_and_accept_causes(run, record.result, [&] {
+            return is_cause_search_interrupted() || (must_stop && must_stop());
+        });
     });
     if (!run.scenario->expect.allow_causes.empty() && record.outcome != Outcome::broken &&
         record.outcome != Outcome::interrupted)
@@ -109,10 +111,10 @@ void name_causes(RunRecord& record, kafka::explain::FailedRun const& run,
     if ((record.outcome != Outcome::violated && record.outcome != Outcome::inconclusive) ||
         run.scenario->external || std::exchange(record.has_searched_settings, true))
         return;
-    kafka::explain::find_setting_causes(
-        run, record.violation_partitions, record.result,
-        record.causes ? *record.causes : record.causes.emplace(),
-        [&] { return is_cause_search_interrupted() || (must_stop && must_stop()); });
+    record.has_searched_causes = true;
+    kafka::explain::find_setting_causes(run, record.result, [&] {
+        return is_cause_search_interrupted() || (must_stop && must_stop());
+    });
     mark_assumptions(record, run.scenario->assumptions);
 }
 

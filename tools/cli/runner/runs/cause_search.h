@@ -9,9 +9,9 @@ namespace odradek::cli {
 
 using Attributions = std::vector<kafka::explain::Attribution>;
 
-// Fills in `record.causes` if the run has an unexpected violation, and accepts the causes that the
-// scenario allows. If a rerun fails, the verdict stands without causes.
-// The search ends early after Ctrl-C, or when `must_stop` returns true.
+// Finds the causes of the findings if the run has an unexpected violation, and accepts the causes
+// that the scenario allows. If a rerun fails, the verdict stands without causes. The search ends
+// early after Ctrl-C, or when `must_stop` returns true.
 void accept_causes(RunRecord& record, kafka::explain::FailedRun const& run,
                    std::function<bool()> const& must_stop = {});
 // Calls accept_causes(), and then looks for a setting behind each failure that still has no cause.

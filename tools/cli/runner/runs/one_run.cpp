@@ -8,6 +8,7 @@
 #include "model/check/history/operations.h"
 #include "model/cluster/actions/sequencer.h"
 #include "model/cluster/cluster.h"
+#include "model/cluster/findings/finding_list.h"
 #include "sim/ensure.h"
 #include "sim/storage/storage.h"
 #include "sim/trace/story.h"
@@ -50,18 +51,11 @@ bool run_on(kafka::Cluster& cluster, RunRequest const& request, Watch& watch)
     return true;
 }
 
-bool all_expected(RunResult const& result)
-{
-    return std::all_of(result.expected.begin(), result.expected.end(),
-                       [](bool expected) { return expected; });
-}
-
 // A run that was stopped early can be known to be wrong, and never to be right.
 void judge_as_stopped(RunResult& result)
 {
-    result.expectations.clear();
-    result.verdict =
-        all_expected(result) ? RunResult::Verdict::inconclusive : RunResult::Verdict::violated;
+    std::erase_if(result.findings, std::mem_fn(&kafka::Finding::is_expect_entry));
+    kafka::decide_verdict(result);
 }
 
 // The cluster's scenario, with the steps that were added during the run.
@@ -76,23 +70,17 @@ std::shared_ptr<kafka::Scenario const> scenario_as_run(kafka::Cluster const& clu
     return scenario;
 }
 
-void name_violations(kafka::Scenario const& scenario, kafka::Names const& names, RunRecord& record)
+void count_required(kafka::Scenario const& scenario, RunRecord& record)
 {
     auto const& require = scenario.expect.require;
     record.required_found.assign(require.size(), 0);
-    for (kafka::check::Violation const& violation : record.result.violations) {
-        record.violation_partitions.push_back(kafka::explain::partition_name(violation, names));
+    for (kafka::Finding const& finding : record.result.findings)
         for (std::size_t i = 0; i < require.size(); ++i)
-            if (violation.name == require[i].violation &&
+            if ((finding.is_violation() || finding.is_notice()) &&
+                finding.name == require[i].violation &&
                 (require[i].topic.empty() ||
-                 names.topic(violation.partition.topic) == require[i].topic))
-                record.required_found[i] += violation.count;
-    }
-    for (kafka::Notice const& notice : record.result.notices)
-        for (std::size_t i = 0; i < require.size(); ++i)
-            if (notice.name == require[i].violation &&
-                (require[i].topic.empty() || notice.about == require[i].topic))
-                ++record.required_found[i];
+                 require[i].topic == (finding.is_notice() ? finding.about() : finding.topic())))
+                record.required_found[i] += finding.count;
 }
 
 }  // namespace
@@ -101,7 +89,7 @@ Outcome outcome_of(RunResult const& result)
 {
     switch (result.verdict) {
     case RunResult::Verdict::held:
-        return result.violations.empty() ? Outcome::held : Outcome::expected;
+        return has_violation(result.findings) ? Outcome::expected : Outcome::held;
     case RunResult::Verdict::violated:
         return Outcome::violated;
     case RunResult::Verdict::inconclusive:
@@ -216,10 +204,10 @@ std::optional<GroupTotals> group_totals(RunRecord const& run)
     return totals;
 }
 
-void name_outcome(kafka::Scenario const& scenario, kafka::Names const& names, RunRecord& record)
+void name_outcome(kafka::Scenario const& scenario, RunRecord& record)
 {
     record.outcome = outcome_of(record.result);
-    name_violations(scenario, names, record);
+    count_required(scenario, record);
 }
 
 void conclude(kafka::Cluster& cluster, std::string_view stopped_by, RunRecord& record)
@@ -231,7 +219,7 @@ void conclude(kafka::Cluster& cluster, std::string_view stopped_by, RunRecord& r
                 : cluster.run();
     if (stopped)
         judge_as_stopped(record.result);
-    name_outcome(cluster.scenario(), cluster.names(), record);
+    name_outcome(cluster.scenario(), record);
     if (!cluster.scenario().expect.allow_causes.empty())
         name_cluster_causes(cluster, stopped, record);
 }

@@ -20,7 +20,6 @@
 
 namespace odradek::kafka {
 class Cluster;
-class Names;
 }  // namespace odradek::kafka
 namespace odradek::kafka::history {
 class History;
@@ -80,11 +79,9 @@ struct RunRecord {
     std::uint64_t seed{0};
     Outcome outcome{Outcome::held};
     kafka::RunResult result;
-    std::vector<std::string> violation_partitions;  // By violation; "orders-0", or empty.
     std::vector<std::uint64_t> required_found;      // By `require` of the scenario.
     std::optional<GroupTotals> groups;              // Where a sweep keeps no more of them.
-    // Of the violations (violation_causes.h); nothing: no search was made.
-    std::optional<std::vector<kafka::explain::Attribution>> causes;
+    bool has_searched_causes{false};                // The findings have those that were found.
     bool has_searched_settings{false};
     std::optional<std::vector<std::string>> symptom_lines;  // Set by --symptom.
     std::string error;
@@ -124,7 +121,7 @@ std::optional<GroupTotals> group_totals(RunRecord const& run);
 
 // What its verdict is called, and of its violations what the scenario asked for. Of any cluster:
 // `record` has its result.
-void name_outcome(kafka::Scenario const& scenario, kafka::Names const& names, RunRecord& record);
+void name_outcome(kafka::Scenario const& scenario, RunRecord& record);
 
 // What a run has come to that is over, or else is ended here, by what is named.
 // Applies the entries of `expect.allow` that name a cause, if the run can be repeated.

@@ -149,7 +149,7 @@ Report ServedRun::finish(RunRecord record, Trace trace)
     bool const saves_trace = is_small || trace == Trace::always;
     // A snapshot reads the whole recording.
     bool const needs_replay =
-        saves_trace || record.outcome != Outcome::held || !record.result.violations.empty();
+        saves_trace || record.outcome != Outcome::held || has_violation(record.result.findings);
     try {
         commit_folder(record);
         std::optional<Sweep> const replay =

@@ -83,7 +83,8 @@ std::string patched_result_text(Assessment const& result)
                remaining_risks_text(result.findings);
     std::map<std::string, std::vector<std::string>> rows;
     for (std::size_t row = 0; row < result.rows.size(); ++row)
-        if (std::string const mark = row_mark(result, row); mark == "FAIL" || mark == "?")
+        if (RowResult const found = row_result(result, row);
+            found == RowResult::fails || found == RowResult::undecided)
             rows[result.rows[row].runs == 0 ? result.rows[row].gap : row_reason(result, row)]
                 .emplace_back(result.rows[row].failure->name);
     for (HeadroomRow const& row : result.headroom)

@@ -208,18 +208,25 @@ std::string verdict_sentence(Assessment const& result)
     return text + (result.is_stopped ? "; stopped early" : "");
 }
 
-std::string row_mark(Assessment const& result, std::size_t row)
+RowResult row_result(Assessment const& result, std::size_t row)
 {
+    using enum RowResult;
     if (!result.rows[row].skipped.empty())
-        return "";
-    std::string mark = result.rows[row].gap.empty() ? "ok" : "?";
+        return skipped;
+    RowResult found = result.rows[row].gap.empty() ? ok : undecided;
     for (Finding const& finding : result.findings)
         if (finding.row == row) {
             if (result.fails(finding))
-                return "FAIL";
-            mark = mark == "?" || finding.status <= Status::deferred ? "?" : "risk";
+                return fails;
+            found = found == undecided || finding.status <= Status::deferred ? undecided : risk;
         }
-    return mark;
+    return found;
+}
+
+std::string row_mark(Assessment const& result, std::size_t row)
+{
+    constexpr std::array marks{"", "ok", "risk", "?", "FAIL"};
+    return marks.at(static_cast<std::size_t>(row_result(result, row)));
 }
 
 std::vector<std::string> row_cells(Assessment const& result, std::size_t row)
@@ -252,7 +259,7 @@ std::string row_reason(Assessment const& result, std::size_t row)
         "accepted: "};
     std::vector<Finding const*> const found = deciding_findings(result, row);
     Row const& own = result.rows[row];
-    if (own.runs != 0 && !own.gap.empty() && row_mark(result, row) != "FAIL")
+    if (own.runs != 0 && !own.gap.empty() && row_result(result, row) != RowResult::fails)
         return "incomplete: " + own.gap;
     std::vector<std::string> texts;
     std::set<std::string> seen;

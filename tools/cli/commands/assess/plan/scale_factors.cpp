@@ -84,15 +84,7 @@ std::int64_t largest_value(kafka::SizeSpec const& size)
 
 bool counts_no_records(kafka::Condition const& condition)
 {
-    static std::set<std::string_view> const events{"LeaderElected", "UncleanLeaderElected",
-                                                   "LeaderResigned", "IsrShrunk"};
-    return std::ranges::all_of(kafka::condition_leaves(condition), [](auto const* leaf) {
-        if (auto const* const event = std::get_if<kafka::EventCondition>(&leaf->is))
-            return events.contains(event->event);
-        std::string const& metric = std::get<kafka::MetricCondition>(leaf->is).metric;
-        return metric == "partition.isr" || metric == "partition.leader" ||
-               (metric.starts_with("partition.") && metric.ends_with(".time"));
-    });
+    return std::ranges::all_of(kafka::condition_leaves(condition), kafka::is_about_leadership);
 }
 
 // Its polls take a time that does not depend on their records.

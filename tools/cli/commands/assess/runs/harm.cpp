@@ -8,7 +8,6 @@
 
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/catalog/laws.h"
-#include "model/cluster/findings/stable_name.h"
 
 namespace odradek::cli::assess {
 
@@ -113,34 +112,15 @@ Harm generalized(kafka::Finding const& finding)
         harm.what = fmt::format("the bound {} is exceeded", finding.name);
     }
     harm.mechanism.clear();
-    harm.name = kafka::stable_name(harm);
-    // Timing also decides which of these names a finding gets.
-    if (harm.name == "duplicate" ||
-        (harm.source == Source::balance && harm.kind != Kind::failed_sends))
-        harm.name.clear();
+    harm.name = key_of(harm, kafka::Across::reruns).name;
     return harm;
-}
-
-// A loss breaks several other invariants and final states, which are no harm of their own.
-bool follows_from(Harm const& harm, Harm const& worse)
-{
-    bool const has_same_subject = worse.subject_name() == harm.subject_name();
-    if (harm.source == Source::balance && harm.cause.empty())
-        return has_same_subject && worse.kind == harm.kind &&
-               (worse.key() == harm.key() || harm.name == "records-aborted");
-    return !harm.cause.empty() && worse.cause == harm.cause &&
-           worse.is_allowed() == harm.is_allowed() &&
-           (harm.subject_name().empty() || has_same_subject ||
-            (worse.kind == Kind::lost && harm_name(harm) == "guarantee"));
 }
 
 }  // namespace
 
 bool is_about_availability(kafka::Finding const& finding)
 {
-    constexpr std::array kinds{Kind::dropped_jobs, Kind::failed_sends, Kind::blocked_writes,
-                               Kind::backlog};
-    return finding.source == Source::balance && std::ranges::count(kinds, finding.kind) != 0;
+    return finding.is_measured() && row_of(finding.kind).assess != kafka::Fails::always;
 }
 
 bool is_own_limit(kafka::Finding const& finding)
@@ -157,7 +137,9 @@ bool counts_in_row(kafka::Finding const& finding, Demands const& demands)
         return !finding.is_harmless() ||
                (!demands.returning_group.empty() && is_due_to_slow_poll(finding) &&
                 finding.subject.group == demands.returning_group);
-    Severity const worst = finding.kind == Kind::backlog ? Severity::own : Severity::restart;
+    Severity const worst = row_of(finding.kind).assess == kafka::Fails::without_fault
+                               ? Severity::own
+                               : Severity::restart;
     // Any failover blocks writes for a while.
     return demands.severity <= worst &&
            (finding.kind == Kind::blocked_writes ? finding.duration > demands.timeout
@@ -169,8 +151,9 @@ void excuse_by_faults(kafka::Findings& findings, kafka::RunResult const& control
 {
     std::erase_if(findings, [&](kafka::Finding const& finding) {
         return is_about_availability(finding) &&
-               std::ranges::none_of(control.balance, [&](kafka::Finding const& other) {
-                   return counts_in_row(other, demands) && other.key() == finding.key();
+               std::ranges::none_of(control.findings, [&](kafka::Finding const& other) {
+                   return other.is_measured() && counts_in_row(other, demands) &&
+                          is_same(other, finding);
                });
     });
 }
@@ -221,28 +204,12 @@ bool is_unexplained(Harm const& harm)
            (harm.source != Source::balance || kafka::fails_run(harm));
 }
 
-bool is_due_to_setting(Harm const& harm)
-{
-    kafka::explain::Cause const* const cause = cause_of(harm);
-    return cause != nullptr && (cause->kind == kafka::CauseCategory::setting || cause->injected);
-}
-
 bool is_named_by(Harm const& harm, std::string const& accepted)
 {
     return std::ranges::any_of(
         std::array{harm_name(harm), harm.cause}, [&](std::string const& own) {
             return accepted == own || accepted == own + ":" + harm.subject_name();
         });
-}
-
-bool is_equivalent(Harm const& one, Harm const& other)
-{
-    if (one.subject_name() != other.subject_name() || one.is_allowed() != other.is_allowed())
-        return false;
-    if (one.cause.empty() || other.cause.empty())
-        return one.key() == other.key();
-    return one.cause == other.cause || (!is_due_to_setting(one) && !is_due_to_setting(other) &&
-                                        harm_name(one) == harm_name(other));
 }
 
 }  // namespace odradek::cli::assess

@@ -21,7 +21,7 @@ struct Demands {
     std::string returning_group{};  // Its polls must not outlast their timeout.
 };
 
-// The table of the kinds that count. With the file's own faults, these are the kinds of a run
+// Applies the table of kinds. With the file's own faults, these are the kinds of a run
 // without faults; excuse_by_faults() then removes those that the faults explain.
 bool counts_in_row(kafka::Finding const& finding, Demands const& demands);
 // The kinds that a fault can excuse.
@@ -44,9 +44,7 @@ inline constexpr std::array acceptable_harms{"aborted-reads", "stale-keys",   "u
 kafka::explain::Cause const* cause_of(Harm const& harm);  // Null if it has none.
 // Measured harm needs no cause: it is what Kafka does under that fault.
 bool is_unexplained(Harm const& harm);
-bool is_due_to_setting(Harm const& harm);
+
 bool is_named_by(Harm const& harm, std::string const& accepted);  // A value of --accept.
-// The same finding, or one flaw of Kafka that can stand in for another in the control.
-bool is_equivalent(Harm const& one, Harm const& other);
 
 }  // namespace odradek::cli::assess

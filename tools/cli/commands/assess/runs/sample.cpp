@@ -129,8 +129,8 @@ bool has_injected_faults(kafka::Cluster const& cluster, kafka::Scenario const& s
 
 bool Sample::has(Harm const& harm) const
 {
-    return std::ranges::any_of(harms,
-                               [&](Harm const& other) { return is_equivalent(harm, other); });
+    return std::ranges::any_of(
+        harms, [&](Harm const& other) { return is_same(harm, other, kafka::Across::settings); });
 }
 
 Sample run_sample(Plan const& plan, RunKey const& key, Setup const& setup, Watch& watch)
@@ -151,6 +151,7 @@ Sample run_sample(Plan const& plan, RunKey const& key, Setup const& setup, Watch
             sample.scenario = with_settings(*initial, {"/chaos=" + schedule.chaos()}, "assess");
     }
     bool is_idle = false;
+    bool is_disturbed = false;
     std::shared_ptr<kafka::RunResult const> control;
     keep_failure(run, [&] {
         std::optional<kafka::Cluster> made;
@@ -177,8 +178,9 @@ Sample run_sample(Plan const& plan, RunKey const& key, Setup const& setup, Watch
         }
         finish_run(cluster, {sample.scenario, run.seed}, watch, run);
         accept_causes(run, {sample.scenario, run.seed});
-        if (severity == Severity::own && kafka::has_disturbance(cluster.deeds()) &&
-            std::ranges::any_of(run.result.balance, is_about_availability))
+        is_disturbed = kafka::has_disturbance(cluster.deeds());
+        if (severity == Severity::own && is_disturbed &&
+            std::ranges::any_of(run.result.findings, &kafka::Finding::is_measured))
             control = kafka::run_control(*sample.scenario, sample.scenario->run.duration);
         if (!plan.symptom.empty() && run.result.records)
             sample.symptom_lines = describe_symptom(plan.symptom, run, {sample.scenario, run.seed});
@@ -203,6 +205,20 @@ Sample run_sample(Plan const& plan, RunKey const& key, Setup const& setup, Watch
     if (control)
         excuse_by_faults(counted, *control, demands);
     sample.harms = distinct_harms(counted);
+    if (severity == Severity::own) {
+        for (kafka::Finding const& finding : counted)
+            if (finding.is_measured() &&
+                (!is_disturbed || std::ranges::any_of(control->findings, [&](auto const& other) {
+                    return counts_in_row(other, demands) && is_same(other, finding);
+                })))
+                sample.harms_without_faults.push_back(finding);
+        sample.harms_without_faults = distinct_harms(sample.harms_without_faults);
+        std::ranges::copy_if(run.result.findings, std::back_inserter(sample.unreached),
+                             [](kafka::Finding const& finding) {
+                                 return finding.kind == kafka::FindingKind::unreached ||
+                                        finding.source == kafka::Finding::Source::simulator;
+                             });
+    }
     // The invariants do not tell a loss from a log that no broker serves.
     if (auto const& records = run.result.records; records && records->lost == 0)
         for (Harm& harm : sample.harms)

@@ -50,6 +50,9 @@ struct Sample {
     std::uint64_t events{0};
     std::vector<std::string> symptom_lines{};
     std::string internal_error{};
+    // -- Only with the file's own timeline.
+    std::vector<Harm> harms_without_faults{};
+    kafka::Findings unreached{};
 
     bool has(Harm const& harm) const;
 };

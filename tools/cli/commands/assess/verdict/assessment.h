@@ -55,6 +55,7 @@ struct Finding {
     std::optional<Excess> excess{};
     std::vector<SafeSetting> settings{};  // Those that cause an excess.
     Exhaustions exhausted{};              // Only if larger hardware prevents the harm.
+    bool needs_no_fault{false};           // The file's own timeline has it without its faults too.
 
     bool occurs_in(Sample const& sample) const;
     bool is_worse_than(Finding const& other) const;

@@ -244,7 +244,7 @@ std::optional<Comparison> Round::compare_harmed_runs(Finding const& finding,
 // Searches the table's own runs, in the rows that have a single fault.
 bool Round::has_cause_after_one_fault(ChangeSet const& control, Harm const& harm)
 {
-    auto const is_same = [&](Harm const& other) { return other.key() == harm.key(); };
+    auto const is_wanted = [&](Harm const& other) { return is_same(other, harm); };
     Trials& changed = trials(control);
     for (RowPlan const& row : result_.plan.rows) {
         if (!changed.is_valid() || row.failure->severity < Severity::single ||
@@ -252,7 +252,7 @@ bool Round::has_cause_after_one_fault(ChangeSet const& control, Harm const& harm
             continue;
         changed.run(row.runs);
         for (RunKey const& key : row.runs)
-            if (std::ranges::any_of(changed.sample(key).harms, is_same))
+            if (std::ranges::any_of(changed.sample(key).harms, is_wanted))
                 return true;
     }
     return false;
@@ -264,14 +264,13 @@ Evidence Round::evidence_of(Finding const& finding) const
     Severity const severity = result_.rows[finding.row].failure->severity;
     auto const names_harm = [&](std::string const& value) { return is_named_by(harm, value); };
     bool const needs_no_fault =
-        (severity == Severity::none && harm.cause.empty()) ||
-        (severity == Severity::own && is_about_availability(harm)) ||
+        (severity == Severity::none && harm.cause.empty()) || finding.needs_no_fault ||
         (severity == Severity::backlog && harm.cause.empty() && !is_own_limit(harm));
     bool const is_infrequent = 2 * finding.recurrence.hits < finding.recurrence.runs;
     auto const is_related_failure = [&](Finding const& other) {
         return other.status == Status::fails &&
                (other.row == finding.row || severity == Severity::race ||
-                (is_infrequent && is_equivalent(other.harm, harm)));
+                (is_infrequent && is_same(other.harm, harm, kafka::Across::settings)));
     };
     return {
         .recurrence = finding.recurrence,
@@ -355,13 +354,14 @@ void Round::add_findings(RunKey const& key, Sample const& sample)
     std::set<std::ptrdiff_t> counted;
     for (Harm const& harm : sample.harms) {
         auto known = std::ranges::find_if(findings, [&](Finding const& other) {
-            return other.row == key.row && other.harm.key() == harm.key() &&
-                   other.harm.is_allowed() == harm.is_allowed();
+            return other.row == key.row && is_same(other.harm, harm);
         });
         if (known == findings.end())
             known = findings.insert(known, {key.row, harm, sample.scenario});
         if (sample.scenario == result_.rows[key.row].cells.front().example)
             known->example = sample.scenario;  // It lost the most records so far.
+        known->needs_no_fault |= std::ranges::any_of(
+            sample.harms_without_faults, [&](Harm const& other) { return is_same(other, harm); });
         if (counted.insert(known - findings.begin()).second)
             ++known->recurrence.hits;
         if (known->cases.empty() || !result_.plan.case_of(key).is_costly)
@@ -376,6 +376,7 @@ void Round::run_row(std::size_t index)
     Trials& own = trials({});
     own.run(plan.runs);
     std::set<std::size_t> tested;
+    std::vector<kafka::Findings const*> unreached;
     for (RunKey const& key : plan.runs) {
         Sample const& sample = own.sample(key);
         if (sample.counts) {
@@ -383,8 +384,10 @@ void Round::run_row(std::size_t index)
             tested.insert(key.number);
         }
         add_findings(key, sample);
+        unreached.push_back(&sample.unreached);
     }
-    row.gap.clear();
+    kafka::Findings const missed = kafka::never_reached(unreached);
+    row.gap = missed.empty() ? "" : missed.front().what;
     if (std::ranges::any_of(
             plan.runs, [&](RunKey const& key) { return !own.sample(key).internal_error.empty(); }))
         row.gap = internal_error_gap;

@@ -8,7 +8,7 @@
 #include "model/analysis/shrink/simpler.h"
 #include "model/analysis/shrink/written_out.h"
 #include "model/base/catalog/vocabulary.h"
-#include "model/cluster/steps/occurrence.h"
+#include "model/scenario/conditions/matching.h"
 #include "tools/cli/report/explanation/program_trace.h"
 
 namespace odradek::cli {
@@ -39,7 +39,9 @@ kafka::EventCondition* request_trigger(kafka::Step& step)
     auto* const when = std::get_if<kafka::When>(&step.trigger);
     auto* const event =
         when != nullptr ? std::get_if<kafka::EventCondition>(&when->when.is) : nullptr;
-    return event != nullptr && kafka::is_request_event(event->event) ? event : nullptr;
+    return event != nullptr && kafka::event_has(event->event, kafka::EventRow::of_request)
+               ? event
+               : nullptr;
 }
 
 std::int64_t requests_before(RequestTimes const& request_times,
@@ -85,15 +87,15 @@ sim::Duration in_whole_seconds(sim::Duration time) { return {time.ns - time.ns %
 
 void record_request_times(kafka::Cluster& cluster, RequestTimes& times)
 {
-    std::vector<std::pair<kafka::Occurrence, std::vector<sim::Instant>*>> triggers;
+    std::vector<std::pair<kafka::EventMatcher, std::vector<sim::Instant>*>> triggers;
     for (auto& [trigger, list] : times) {
         list.clear();
         triggers.emplace_back(
-            kafka::Occurrence(kafka::EventCondition{trigger.first, trigger.second}), &list);
+            kafka::EventMatcher(kafka::EventCondition{trigger.first, trigger.second}), &list);
     }
     cluster.listen_to_facts([&](kafka::check::Fact const& observed) {
         for (auto const& [trigger, list] : triggers)
-            if (trigger.match(observed.is, cluster.names()).is_match)
+            if (trigger.matches(observed.is, cluster.names()))
                 list->push_back(observed.time);
     });
     cluster.run_until(cluster.heal_time());

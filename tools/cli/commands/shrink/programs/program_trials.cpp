@@ -14,19 +14,6 @@
 
 namespace odradek::cli {
 
-namespace {
-
-// Compares the parts that do not depend on timing. Partitions, instances and IDs do.
-bool is_same_violation(kafka::Finding const& found, kafka::Finding const& target)
-{
-    ShrinkTarget unexpected{target};
-    unexpected.acceptance = kafka::Acceptance::none;
-    return ShrinkTarget{found}.is_like(unexpected) && found.topic() == target.topic() &&
-           found.subject.has_owner_of(target.subject) && found.signature == target.signature;
-}
-
-}  // namespace
-
 ProgramTrials::ProgramTrials(ProgramSettings settings, kafka::Finding target,
                              Shrinking::Plan const& plan)
     : settings_(std::move(settings)), target_(std::move(target)), plan_(plan)
@@ -54,8 +41,12 @@ ProgramTrial ProgramTrials::attempt(kafka::Scenario const& scenario,
             break;
         }
         trial.recorded = result.recorded;
+        ShrinkTarget wanted{target_};
+        wanted.acceptance = kafka::Acceptance::none;
+        // Only faults are removed, so the subject must stay too.
         for (kafka::Finding& found : explainable_findings(result.record))
-            if (!trial.violation && is_same_violation(found, target_))
+            if (!trial.violation && ShrinkTarget{found}.reproduces(wanted) &&
+                is_same(found, wanted, kafka::Across::reruns))
                 trial.violation = std::move(found);
         if (!trial.violation)
             break;

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "model/cluster/findings/finding_list.h"
 #include "tools/cli/commands/test/starter/partition_coverage.h"
 
 namespace odradek::cli {
@@ -59,12 +60,12 @@ std::string probe_failure(Probe const& probe)
     kafka::RunResult const& result = probe.run.record.result;
     if (probe.run.record.outcome == Outcome::held)
         return {};
-    for (kafka::Notice const& notice : result.notices)
-        if (notice.untried && !notice.expected && result.violations.empty() &&
-            result.inconclusive_because.empty())
-            return notice.what;
-    return result.violations.empty() ? "inconclusive: " + result.inconclusive_because
-                                     : result.violations.front().what;
+    if (has_violation(result.findings))
+        return std::ranges::find_if(result.findings, &kafka::Finding::is_violation)->what;
+    auto const doubt = std::ranges::find_if(result.findings, kafka::is_inconclusive);
+    return doubt != result.findings.end() && result.inconclusive_because.empty()
+               ? doubt->what
+               : "inconclusive: " + result.inconclusive_because;
 }
 
 void keep_flows_that_hold(StarterFindings& found, ScenarioDraft& draft, FlowVerifier const& verify)

@@ -209,10 +209,12 @@ void print_findings(StarterFindings const& found, ScenarioDraft const& draft)
         !(probe.run.unknown_ports.empty() && probe.run.unknown_hosts.empty()))
         print_starter_row("note", "To add a database at such an address, put its image and ports "
                                   "into a Compose file, and name that file after `test`.");
-    for (kafka::check::Violation const& violation : probe.run.record.result.violations)
+    for (kafka::Finding const& violation :
+         from_source(probe.run.record.result.findings, kafka::Finding::Source::violation))
         if (violation.name == "authentication-failed")
             print_starter_row("login", violation.what);
-    for (kafka::Notice const& notice : probe.run.record.result.notices)
+    for (kafka::Finding const& notice :
+         from_source(probe.run.record.result.findings, kafka::Finding::Source::notice))
         if (notice.name == saved_secret_notice || notice.name == "host-unreachable" ||
             notice.name == "request-rejected" || notice.name == "write-refused")
             print_starter_row("warning", notice.what);

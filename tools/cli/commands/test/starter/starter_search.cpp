@@ -333,7 +333,8 @@ private:
                                  {"template", {{"key", "7300{id}"}, {"value", value}}}};
         draft_.json["workloads"][sender_] = scheduled(producer);
         probe_until_complete(fmt::format("{} in {}", variant_text(value), topic), producer, 60);
-        for (kafka::Notice const& notice : found_.probe.run.record.result.notices)
+        for (kafka::Finding const& notice :
+             from_source(found_.probe.run.record.result.findings, kafka::Finding::Source::notice))
             if (notice.name == "http-calls-failed")
                 draft_.remark(notice.what);
         FlowInput input{item_noun(topic), {{"topic", topic}}, {}};

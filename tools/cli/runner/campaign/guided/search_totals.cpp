@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/cluster/findings/finding_list.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/runner/results/counts.h"
 
@@ -21,13 +22,21 @@ T& find_or_add_named(std::vector<T>& list, T const& item)
     return found != list.end() ? *found : list.emplace_back(item);
 }
 
+// The same for findings, whose names are unique only within their source.
+kafka::Finding& find_or_add_finding(kafka::Findings& list, kafka::Finding const& item)
+{
+    auto const found = std::ranges::find_if(list, [&](kafka::Finding const& entry) {
+        return entry.source == item.source && entry.name == item.name;
+    });
+    return found != list.end() ? *found : list.emplace_back(item);
+}
+
 std::uint64_t occurrences_in_all_topics(kafka::RunResult const& result, std::string const& name)
 {
     std::uint64_t count = 0;
-    for (kafka::check::Violation const& violation : result.violations)
-        count += violation.name == name ? violation.count : 0;
-    for (kafka::Notice const& notice : result.notices)
-        count += notice.name == name ? 1 : 0;
+    for (kafka::Finding const& finding : result.findings)
+        if ((finding.is_violation() || finding.is_notice()) && finding.name == name)
+            count += finding.count;
     return count;
 }
 
@@ -58,9 +67,16 @@ void SearchTotals::add(kafka::guided::Trial const& trial, std::size_t states)
 
     // Later notices are caused by the added steps, such as an operator action that Kafka rejects.
     if (counts_.runs == 1)
-        record_.result.notices = result.notices;
-    for (kafka::Notice const& notice : result.notices)
-        if (inconclusive && notice.name == "not-recovered" && !notice.expected)
+        record_.result.findings.append_range(
+            from_source(result.findings, kafka::Finding::Source::notice));
+    else if (result.inconclusive_because.empty())
+        std::erase_if(record_.result.findings, [&](kafka::Finding const& missed) {
+            return missed.is_notice() && missed.kind == kafka::FindingKind::unreached &&
+                   !kafka::misses_too(result.findings, missed);
+        });
+    for (kafka::Finding const& notice :
+         from_source(result.findings, kafka::Finding::Source::notice))
+        if (inconclusive && notice.name == "not-recovered" && !notice.is_allowed())
             add_notice(notice.name,
                        fmt::format("run {} of the search: {}; a state in expect.final would save "
                                    "such a run as a finding",
@@ -83,9 +99,9 @@ void SearchTotals::finish()
         kafka::Require const& require = scenario_.expect.require[i];
         if (require.in_every_seed &&
             record_.required_found[i] < static_cast<std::uint64_t>(require.min))
-            record_.result.expectations.push_back(
-                {kafka::ExpectationResult::Kind::require, require.violation, false,
-                 fmt::format("none of the {} runs had at least {}", counts_.runs, require.min)});
+            record_.result.findings.push_back(kafka::Finding::expectation(
+                kafka::Finding::Source::requirement, require.violation, false,
+                fmt::format("none of the {} runs had at least {}", counts_.runs, require.min)));
     }
 }
 
@@ -95,19 +111,19 @@ void SearchTotals::add_coverage(kafka::RunResult const& result)
         sim::Property& total = find_or_add_named(record_.result.properties, property);
         total.exercised = std::max(total.exercised, property.exercised);
     }
-    for (kafka::ExpectationResult const& entry : result.expectations)
-        if (entry.kind == kafka::ExpectationResult::Kind::sometimes)
-            find_or_add_named(record_.result.expectations, entry).held |= entry.held;
+    for (kafka::Finding const& entry :
+         from_source(result.findings, kafka::Finding::Source::sometimes))
+        if (kafka::Finding& total = find_or_add_finding(record_.result.findings, entry);
+            entry.is_met())
+            total.kind = entry.kind;
 }
 
 // Keeps one example of each allowed violation.
 void SearchTotals::add_allowed(kafka::RunResult const& result)
 {
-    for (std::size_t i = 0; i < result.expected.size(); ++i)
-        if (result.expected[i])
-            find_or_add_named(record_.result.violations, result.violations[i]);
-    record_.result.expected.resize(record_.result.violations.size(), true);
-    record_.violation_partitions.resize(record_.result.violations.size());
+    for (kafka::Finding const& finding : result.findings)
+        if (finding.is_violation() && finding.is_allowed())
+            find_or_add_finding(record_.result.findings, finding);
 }
 
 void SearchTotals::add_required(kafka::guided::Trial const& trial)
@@ -133,7 +149,7 @@ void SearchTotals::add_required(kafka::guided::Trial const& trial)
 // Makes the search inconclusive.
 void SearchTotals::add_notice(std::string const& name, std::string const& text)
 {
-    find_or_add_named(record_.result.notices, kafka::Notice{name, "", text, true, false});
+    find_or_add_finding(record_.result.findings, kafka::Finding::doubt(name, "", text));
 }
 
 }  // namespace odradek::cli

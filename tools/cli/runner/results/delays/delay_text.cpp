@@ -144,7 +144,8 @@ std::vector<ChosenDelay> notable_delays(kafka::RunResult const& result)
 bool is_in_summary(kafka::delays::Reason const& reason, kafka::RunResult const& result)
 {
     std::vector<ChosenDelay> const notable = notable_delays(result);
-    return !notable.empty() && result.violations.empty() && shows_reason({notable.front()}, reason);
+    return !notable.empty() && !has_violation(result.findings) &&
+           shows_reason({notable.front()}, reason);
 }
 
 ChosenDelay featured_delay(kafka::RunResult const& result)
@@ -221,10 +222,12 @@ std::vector<ScreenEntry> delay_entries(kafka::RunResult const& result, std::stri
     std::vector<ScreenEntry> entries;
     entries.reserve(max_entries);
     // The longest delay is the only explanation of these findings; see relevance_of_finding().
-    bool const is_harm = std::ranges::any_of(result.balance, [](kafka::Finding const& finding) {
-        return !finding.is_harmless() && (finding.kind == kafka::FindingKind::backlog ||
-                                          finding.kind == kafka::FindingKind::blocked_writes);
-    });
+    bool const is_harm = std::ranges::any_of(
+        from_source(result.findings, kafka::Finding::Source::balance),
+        [](kafka::Finding const& finding) {
+            return !finding.is_harmless() && (finding.kind == kafka::FindingKind::backlog ||
+                                              finding.kind == kafka::FindingKind::blocked_writes);
+        });
     for (ChosenDelay const& entry : shown)
         entries.push_back(
             {delay_lines(entry, prefix, summary_parts) + other_topics_line(entry),

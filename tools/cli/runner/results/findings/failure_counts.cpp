@@ -73,25 +73,19 @@ RunRecord isolate_failure(FailureCount const& failure)
     for (kafka::Finding const& finding : findings_of(run)) {
         if (finding.name != failure.name || !is_counted_failure(finding))
             continue;
-        if (finding.source == Source::violation) {
-            if (!only.result.violations.empty() || finding.is_allowed() != failure.expected ||
-                (failure.cause &&
-                 std::ranges::count(failing_cause_names(finding), *failure.cause) == 0))
-                continue;
-            only.result.violations.push_back(run.result.violations[finding.index]);
-            only.result.expected.push_back(finding.is_allowed());
-            only.violation_partitions.push_back(finding.partition);
-        } else if (finding.source == Source::balance) {
-            only.result.balance.push_back(finding);
-        } else if (finding.source != Source::simulator) {
-            only.result.expectations.push_back(run.result.expectations[finding.index]);
+        if (finding.is_violation() &&
+            (has_violation(only.result.findings) || finding.is_allowed() != failure.expected ||
+             (failure.cause &&
+              !std::ranges::contains(failing_cause_names(finding), *failure.cause))))
+            continue;
+        if (finding.source != Source::simulator) {
+            only.result.findings.push_back(finding);
         } else if (finding.name == internal_error_name) {
             only.outcome = run.outcome;
             only.error = run.error;
         } else {
             only.divergence = run.divergence;
         }
-        add_cause(only, finding.attribution.get());
     }
     return only;
 }

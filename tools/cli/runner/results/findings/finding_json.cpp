@@ -49,9 +49,12 @@ kafka::Findings read_balance(nlohmann::ordered_json const& json)
 {
     kafka::Findings findings;
     for (auto const& entry : json) {
-        kafka::Finding& finding = findings.emplace_back(
-            enum_named<kafka::FindingKind>(kafka::finding_kind_names, entry.value("kind", "")),
-            kafka::Finding::Source::balance, entry.value("name", ""), entry.value("what", ""));
+        auto const kind = kafka::finding_kind_named(entry.value("kind", ""));
+        if (!kind)
+            throw std::runtime_error("a finding has the unknown kind " + entry.value("kind", ""));
+        kafka::Finding& finding =
+            findings.emplace_back(*kind, kafka::Finding::Source::balance, entry.value("name", ""),
+                                  entry.value("what", ""));
         finding.count = entry.at("count").get<std::uint64_t>();
         finding.unit = entry.value("unit", "");
         finding.acceptance =

@@ -1,6 +1,7 @@
 sources += files(
   'failure_counts.cpp',
   'finding_json.cpp',
+  'notice_views.cpp',
   'run_findings.cpp',
   'symptoms.cpp',
 )

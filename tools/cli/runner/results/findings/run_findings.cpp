@@ -10,9 +10,11 @@ namespace odradek::cli {
 
 kafka::Findings findings_of(RunRecord const& run)
 {
-    static std::vector<kafka::explain::Attribution> const no_causes;
-    kafka::Findings findings = kafka::explain::findings_with_causes(
-        run.result, run.violation_partitions, run.causes ? *run.causes : no_causes);
+    auto findings = std::ranges::to<kafka::Findings>(
+        std::views::filter(run.result.findings, &kafka::Finding::is_problem));
+    for (kafka::Finding& finding : findings)
+        if (!finding.attribution && !finding.cause.empty())
+            kafka::explain::set_cause(finding, kafka::explain::named_cause(finding.cause));
     auto const add = [&](char const* name, std::string const& text) {
         findings
             .emplace_back(kafka::FindingKind::internal_error, kafka::Finding::Source::simulator,
@@ -39,8 +41,8 @@ kafka::Findings explainable_findings(RunRecord const& run)
 bool has_harm(RunRecord const& run)
 {
     return run.outcome == Outcome::held &&
-           std::ranges::any_of(run.result.balance, [](kafka::Finding const& finding) {
-               return !finding.is_harmless() && !finding.is_allowed();
+           std::ranges::any_of(run.result.findings, [](kafka::Finding const& finding) {
+               return finding.is_measured() && !finding.is_harmless() && !finding.is_allowed();
            });
 }
 

@@ -14,7 +14,8 @@ namespace odradek::cli {
 inline constexpr char const* internal_error_name = "internal error";
 inline constexpr char const* nondeterminism_name = "not deterministic";
 
-// With the causes that were found so far, and with the simulator's own failures.
+// Those that are problems, with the causes that were found so far, and with the simulator's own
+// failures.
 kafka::Findings findings_of(RunRecord const& run);
 
 // Those that `explain` and `shrink` can work on: the violations in their order, allowed or not, and

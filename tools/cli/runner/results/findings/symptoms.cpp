@@ -52,7 +52,8 @@ void add_waits_of_timeouts(kafka::RunResult const& result, SymptomLines& lines)
 {
     SymptomLines waits;
     add_long_waits<kafka::WorkloadDelays::Role::producer>(result, waits);
-    if (std::ranges::count(result.balance, "REQUEST_TIMED_OUT", &kafka::Finding::name) != 0)
+    if (find_named(result.findings, kafka::Finding::Source::balance, "REQUEST_TIMED_OUT") !=
+        nullptr)
         lines.insert(std::next(lines.begin()), waits.begin(), waits.end());
     std::uint64_t unknown = 0;
     for (kafka::ClientResult const& client : result.clients)
@@ -301,7 +302,7 @@ std::vector<std::string> describe_symptom(std::string_view name, RunRecord const
     });
     std::vector<std::string> allowed;
     for (kafka::Finding const& finding : findings)
-        if (finding.source == kafka::Finding::Source::violation && !record.causes)
+        if (finding.source == kafka::Finding::Source::violation && !record.has_searched_causes)
             allowed.push_back(finding.name);
     Attributions const more = allowed.empty() ? Attributions{} : causes_of(run, allowed);
 
@@ -313,8 +314,9 @@ std::vector<std::string> describe_symptom(std::string_view name, RunRecord const
                                          ? finding.attribution.get()
                                          : kafka::explain::attribution_of(finding, more),
                                      described));
-    for (kafka::Notice const& notice : record.result.notices)
-        if (!notice.untried && kafka::lists_name(row.names, notice.name))
+    for (kafka::Finding const& notice :
+         from_source(record.result.findings, kafka::Finding::Source::notice))
+        if (!notice.is_doubt() && kafka::lists_name(row.names, notice.name))
             lines.push_back(notice.what);
     if (name == "reordered" || name == "imbalance")
         add_different_hashes(*run.scenario, lines);

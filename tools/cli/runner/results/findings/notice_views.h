@@ -2,13 +2,11 @@
 // rely on those names, so they remain as a view of the balance.
 #pragma once
 
-#include <vector>
-
 #include "model/cluster/result.h"
 
-namespace odradek::kafka {
+namespace odradek::cli {
 
 // The run's own notices, in their order, followed by those of the view.
-std::vector<Notice> notices_with_views(RunResult const& result);
+kafka::Findings notices_with_views(kafka::RunResult const& result);
 
-}  // namespace odradek::kafka
+}  // namespace odradek::cli
