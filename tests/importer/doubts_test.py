@@ -92,6 +92,10 @@ class Case(unittest.TestCase):
             )
         )
 
+    def doubts(self, *inputs):
+        doubts = self.scenario(*inputs).get("doubts", [])
+        return "\n".join(doubt["reason"] for doubt in doubts)
+
     def save(self, *arguments):
         """Saves the imported scenario without its comments, as a JSON tool would."""
         (self.folder / "saved.json").write_text(json.dumps(self.scenario(*arguments)))
@@ -259,6 +263,21 @@ class UnreadSettings(Case):
                     )
                     self.assertEqual("grant" in text, user != "admin")
 
+    @needs_librdkafka
+    def test_unread_feature_levels_are_a_doubt(self):
+        self.write(
+            {
+                "features.txt": "Feature: eligible.leader.replicas.version\t"
+                "SupportedMinVersion: 0\tSupportedMaxVersion: 1\t"
+                "FinalizedVersionLevel: 0\tEpoch: 5\n"
+            }
+        )
+        cluster = {"version": 1, "cluster": {"brokers": {"count": 3}}}
+        with Server(cluster | {"run": {"kafka": "4.4"}}) as server:
+            live = f"--bootstrap-server={server.bootstrap}", "--sample-interval=0s"
+            self.assertIn("kafka-features", self.doubts(*live))
+            self.assertNotIn("kafka-features", self.doubts(*live, "features.txt"))
+
 
 class ImplicitFiles(Case):
     def factor(self, *inputs):
@@ -360,6 +379,89 @@ class ImplicitFiles(Case):
             }
         )
         self.assertEqual(self.acks("application-prod.yml"), "1")
+        workloads = self.scenario("application-prod.yml")["workloads"].values()
+        (producer,) = (one for one in workloads if one["type"] == "producer")
+        self.assertEqual(str(producer["config"]["retries"]), "7")
+
+    def test_an_unselected_profile_is_a_doubt(self):
+        for text, is_doubt in {
+            SPRING.replace("all", "1"): True,
+            "{": True,
+            "spring.kafka.bootstrap-servers: a:9092\n": False,
+            "server.port: 80\n": False,
+        }.items():
+            with self.subTest(text):
+                self.write({"application.yml": SPRING, "application-prod.yml": text})
+                self.assertEqual(
+                    "--profile" in self.doubts("application.yml"), is_doubt
+                )
+                self.assertFalse(self.doubts("application.yml", "--profile=default"))
+
+    def test_a_profile_of_compose_leaves_those_of_spring_active(self):
+        self.write(
+            {
+                "compose.yaml": COMPOSE + "    profiles: [kafka]\n",
+                "application.yml": SPRING + "spring.profiles.active: prod\n",
+                "application-prod.yml": SPRING.replace("all", "1"),
+            }
+        )
+        self.assertEqual(
+            self.acks("compose.yaml", "application.yml", "--profile=kafka"), "1"
+        )
+
+    def test_a_variable_of_the_replaced_env_file_is_a_doubt(self):
+        self.write({"compose.yaml": COMPOSE, ".env": "RF=1\nB=1\n", "a.env": "A=1\n"})
+        self.assertIn(".env:1", self.doubts("compose.yaml", "a.env"))
+        for remedy in ".env", "--var=RF=1":
+            self.assertFalse(self.doubts("compose.yaml", "a.env", remedy))
+
+    def test_a_bare_name_in_the_env_file_defines_nothing(self):
+        self.write({"compose.yaml": COMPOSE, ".env": "TOKEN\nRF=1\n"})
+        self.assertEqual(self.factor("compose.yaml"), 1)
+
+
+class Remedies(Case):
+    def test_a_manual_acknowledgement_needs_a_confirmation(self):
+        for mode in "record", "manual", "manual_immediate":
+            self.write(
+                {
+                    "application.yml": "spring.kafka.consumer.group-id: g\n"
+                    f"spring.kafka.listener.ack-mode: {mode}\n"
+                }
+            )
+            self.assertEqual(bool(self.doubts("application.yml")), mode != "record")
+        self.assertFalse(
+            self.doubts("application.yml", "--var=SPRING_KAFKA_LISTENER_ACK_MODE=batch")
+        )
+
+    def test_a_version_that_is_not_simulated_needs_a_confirmation(self):
+        self.write({"compose.yaml": COMPOSE.replace("4.1.0", "3.7.0")})
+        self.assertIn("--kafka", self.doubts("compose.yaml"))
+        self.assertFalse(self.doubts("compose.yaml", "--kafka=3.9"))
+
+    def test_described_topics_replace_a_script(self):
+        for command, is_doubt in {
+            "/prepare.sh": True,
+            "/topics.sh": True,
+            "kafka-topics.sh --alter --topic t --partitions 2": True,
+            "kafka-console-producer.sh --topic t": False,
+        }.items():
+            with self.subTest(command):
+                job = f"  job: {{image: 'apache/kafka:4.1.0', command: {command}}}\n"
+                self.write({"compose.yaml": COMPOSE + job, "topics.txt": TOPIC})
+                self.assertEqual("--describe" in self.doubts("compose.yaml"), is_doubt)
+                self.assertFalse(self.doubts("compose.yaml", "topics.txt"))
+
+    def test_only_a_start_command_that_can_change_settings_is_a_doubt(self):
+        for script, is_doubt in {
+            "set -e; sleep 5; exec /etc/kafka/docker/run 2>&1": False,
+            "set -euo pipefail\nexec \\\n  /etc/kafka/docker/run": False,
+            "sleep 5; echo a=b >> s.properties; /etc/kafka/docker/run": True,
+        }.items():
+            with self.subTest(script):
+                command = json.dumps(["bash", "-c", script])
+                self.write({"compose.yaml": f"{COMPOSE}    command: {command}\n"})
+                self.assertEqual(bool(self.doubts("compose.yaml")), is_doubt)
 
 
 if __name__ == "__main__":

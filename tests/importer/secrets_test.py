@@ -192,12 +192,15 @@ class Secrets(unittest.TestCase):
                 )
 
     def test_a_line_with_a_secret_is_changed_by_hand(self):
-        for index, kind in sample(enumerate(("compose", "helm", "strimzi", "spring"))):
+        for kind, secret in sample(
+            zip(
+                ("compose", "helm", "strimzi", "spring") * 2,
+                SERVER_SECRETS[:2] * 2 + SERVER_SECRETS[2:] * 4,
+            )
+        ):
             row, weak, files_of = KINDS[kind]
-            with self.subTest(kind):
-                patch = self.assess(
-                    files_of([weak, SERVER_SECRETS[index % 2]], True), row
-                )
+            with self.subTest(kind=kind, secret=secret[0]):
+                patch = self.assess(files_of([weak, secret], True), row)
                 self.assertIn("secret", str(patch["manual"]))
 
     def test_a_comment_or_a_command_can_have_a_secret(self):
@@ -219,9 +222,9 @@ class Secrets(unittest.TestCase):
         ):
             with self.subTest(secret=secret[0], ending=ending):
                 text = files_of([secret], False)["s.properties"].rstrip() + ending
-                self.assertEqual(
-                    bool(self.assess({"s.properties": text}, row)["file"]), bool(ending)
-                )
+                # Without the newline, a patch may need to quote the secret's line, and is refused.
+                patch = self.assess({"s.properties": text}, row)
+                self.assertTrue(patch["file"] or not ending)
 
     def test_scenarios_and_options(self):
         scenario = {

@@ -18,7 +18,8 @@ class Simulation(ImportTest):
     def topics_at(self, scenario, time):
         """Runs the scenario, and returns the output of kafka-topics at that time."""
         with tempfile.TemporaryDirectory() as folder:
-            for command in ("run - --out out --set=/doubts=[]", f"kafka-topics --describe --at {time}"):
+            for command in ("run - --out out --set=/doubts=[]",
+                            f"kafka-topics --describe --at {time}"):
                 done = odradek(*command.split(), input=scenario, cwd=folder, timeout=600, code=0)
             return done.stdout
 

@@ -64,18 +64,20 @@ class Case(unittest.TestCase):
     def read(self, files: dict[str, str]) -> dict[str, str]:
         return {name: (self.folder / name).read_bytes().decode() for name in files}
 
-    def patched(self, files: dict[str, str], rows: str, verdict: str = "held") -> dict[str, str]:
+    def patched(self, files: dict[str, str], rows: str, verdict: str = "held",
+                options: tuple[str, ...] = ()) -> dict[str, str]:
         """Returns the files after `git apply`."""
-        self.result = self.assess(files, rows, code=1)
+        self.result = self.assess(files, rows, *options, code=1)
         self.assertEqual(self.result["patch"]["verdict"], verdict, self.result["patch"])
         subprocess.run(shlex.split(self.result["patch"]["command"]), cwd=self.folder, check=True,
                        capture_output=True)
         return self.read(files)
 
-    def check(self, name: str, template: str, rows: str, *changes: tuple[str, str]) -> None:
+    def check(self, name: str, template: str, rows: str, *changes: tuple[str, str],
+              options: tuple[str, ...] = ()) -> None:
         """Each %s of the template has one text before the patch, and another after it."""
         before, after = (template % texts for texts in zip(*changes))
-        self.assertEqual(self.patched({name: before}, rows), {name: after})
+        self.assertEqual(self.patched({name: before}, rows, options=options), {name: after})
 
 
 class Formats(Case):
@@ -146,7 +148,9 @@ class Formats(Case):
                  "  default.replication.factor=3\n"),
                 ("replicaCount: 3\noffsetsTopicReplicationFactor: 3\n",
                  "defaultReplicationFactor: 3\n")):
-            self.check("values.yaml", values + "%s", "broker-crash", ("", line))
+            # The older charts have a Kafka version that is not simulated.
+            self.check("values.yaml", values + "%s", "broker-crash", ("", line),
+                       options=() if "tag" in values else ("--kafka=3.9",))
 
     def test_a_deployment_gets_more_servers(self) -> None:
         values = "image: {tag: 4.0.0}\ncontroller:\n  replicaCount: 1\n"

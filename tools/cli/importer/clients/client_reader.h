@@ -24,9 +24,15 @@ struct SpringDocument {
 // True for application.yml, application-prod.properties and the like, in any directory.
 [[nodiscard]] bool has_spring_file_name(std::string_view path);
 
+struct ImplicitSpringFile {
+    std::string path{};
+    bool is_active{true};
+};
+
 // The further files that Spring Boot loads with these documents: those without a profile, and
-// those of the active profiles. They can activate further profiles.
-[[nodiscard]] std::vector<std::string>
+// those of the active profiles. They can activate further profiles. If no profile is selected,
+// the deployment may select any, so the inactive files follow.
+[[nodiscard]] std::vector<ImplicitSpringFile>
 implicit_spring_files(std::vector<SpringDocument> const& documents, ReadOptions const& options);
 
 // Reads the documents of all Spring files at once. Those of one file must be in the file's order.

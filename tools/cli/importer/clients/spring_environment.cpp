@@ -11,6 +11,7 @@
 #include "tools/cli/importer/input/input_error.h"
 #include "tools/cli/importer/input/pattern.h"
 #include "tools/cli/importer/input/secrets.h"
+#include "tools/cli/importer/yaml/field_reader.h"
 
 namespace odradek::importer::clients {
 
@@ -131,6 +132,36 @@ SpringDocument spring_overrides(Variables const& variables)
     return document;
 }
 
+// --profile also selects the services of Compose, so it can name profiles of other inputs.
+Words requested_profiles(std::vector<SpringDocument> const& documents, ReadOptions const& options)
+{
+    std::set<std::string> known{"default"};
+    std::set<std::string> keys;
+    for (SpringDocument const& document : documents) {
+        known.insert(SpringFileName{document.origin.file, options}.profile);
+        for (Setting const& setting : document.settings)
+            if (is_profile_condition(setting) || setting.key.starts_with("spring.profiles.")) {
+                keys.insert(setting.key.substr(0, setting.key.find_last_not_of(".0123456789") + 1));
+                keys.insert(setting.key);
+                known.insert_range(split_at_any(setting.value, "!&|,() "));
+            }
+    }
+    Words requested = options.profiles;
+    std::erase_if(requested, [&](std::string const& name) {
+        return !known.contains(name) &&
+               !keys.contains(canonical_spring_key("spring.profiles.group." + name));
+    });
+    return requested;
+}
+
+bool is_connection_key(std::string_view key)
+{
+    static Pattern const connection(
+        R"(spring\.kafka\.(?:producer\.|consumer\.)?(?:properties\.)?(?:bootstrap\.?servers.*)"
+        R"(|(?:ssl|sasl|security|admin|jaas|schema\.registry|spring\.json)\..*|.*serializer))");
+    return connection.matches(key);
+}
+
 }  // namespace
 
 std::string canonical_spring_key(std::string_view key)
@@ -197,6 +228,7 @@ SpringEnvironment::SpringEnvironment(std::vector<SpringDocument> documents,
             setting.key = canonical_spring_key(setting.key);
         }
     documents.push_back(spring_overrides(options.variables));
+    requested_ = requested_profiles(documents, options);
     auto const rank = [&](SpringDocument const& document) {
         std::string const& file = document.origin.file;
         SpringFileName const name{file, options};
@@ -282,7 +314,7 @@ void SpringEnvironment::activate_profiles(std::vector<SpringDocument> const& doc
     std::set<std::string> of_files;
     bool has_conditions = false;
     bool has_given_base = false;  // A given file without a profile has Kafka settings.
-    bool has_given_choice = !options_.profiles.empty();
+    bool has_given_choice = !requested_.empty();
     for (SpringDocument const& document : documents) {
         if (SpringFileName const name{document.origin.file, options_}; !name.profile.empty()) {
             has_conditions = true;
@@ -308,7 +340,7 @@ void SpringEnvironment::activate_profiles(std::vector<SpringDocument> const& doc
     }
     if (!has_conditions)
         return;
-    auto chosen = options_.profiles.empty() ? list("spring.profiles.active") : options_.profiles;
+    auto chosen = requested_.empty() ? list("spring.profiles.active") : requested_;
     // Naming only the file of one profile selects it. Beside a base file, it would hide that one.
     if ((chosen.empty() || !has_given_choice) && of_files.size() == 1 && !has_given_base) {
         chosen = {*of_files.begin()};
@@ -350,6 +382,7 @@ void SpringEnvironment::apply(SpringDocument const& document, Facts& facts)
     bool const needs_platform =
         active && std::ranges::any_of(document.settings, is_platform_condition);
     bool skips_kafka = false;
+    bool skips_behaviour = false;
     auto const ignore = [&](Setting const& setting, std::string reason) {
         if (is_spring_kafka_key(setting.key))
             add_note(facts, setting, Note::Kind::ignored, std::move(reason));
@@ -361,6 +394,7 @@ void SpringEnvironment::apply(SpringDocument const& document, Facts& facts)
             add_note(facts, setting, Note::Kind::used, "decides whether its document is active");
         } else if (!active || needs_platform) {
             skips_kafka = skips_kafka || is_spring_kafka_key(setting.key);
+            skips_behaviour |= is_spring_kafka_key(setting.key) && !is_connection_key(setting.key);
             ignore(setting, "its document is not active");
         } else if (auto const [entry, added] = properties_.emplace(setting.key, setting); !added) {
             ignore(std::exchange(entry->second, setting),
@@ -370,7 +404,7 @@ void SpringEnvironment::apply(SpringDocument const& document, Facts& facts)
     if (!skips_kafka)
         return;
     inactive_.insert(names.begin(), names.end());
-    if (needs_platform || options_.profiles.empty())
+    if (skips_behaviour && (needs_platform || requested_.empty()))
         facts.notes.push_back(
             {document.origin,
              needs_platform || !has_chosen_profiles_ ? doubts_all() : impacts::as_deployed, "",

@@ -51,6 +51,8 @@ public:
         return profile.empty() || active_.contains(profile);
     }
 
+    [[nodiscard]] bool has_chosen_profiles() const { return has_chosen_profiles_; }
+
     // The profiles of inactive documents with Kafka settings.
     [[nodiscard]] std::set<std::string> const& inactive_profiles() const { return inactive_; }
 
@@ -61,6 +63,7 @@ private:
     void apply(SpringDocument const& document, Facts& facts);
 
     ReadOptions const& options_;
+    Words requested_;           // The names of --profile that concern this application.
     std::string random_value_;  // Differs between applications, so that they share no ID.
     std::map<std::string, Setting> properties_;
     std::map<std::string, std::size_t, std::less<>> active_;  // A later position takes precedence.

@@ -24,9 +24,12 @@ public:
           facts_{facts},
           origin_{documents.front().origin.file, 0}
     {
+        // The file without a profile sorts last, because '.' follows '-'.
         for (SpringDocument const& document : documents)
-            // The file without a profile sorts last, because '.' follows '-'.
-            origin_.file = std::max(origin_.file, document.origin.file);
+            if (!document.is_implicit ||
+                (!document.settings.empty() &&
+                 environment_.is_active(SpringFileName{document.origin.file, options}.profile)))
+                origin_.file = std::max(origin_.file, document.origin.file);
     }
 
     void read()
@@ -274,8 +277,11 @@ private:
         if (word != "batch")
             add_note(
                 facts_, mode,
-                harmless("each ack-mode commits after processing, so only the number of repeats "
-                         "differs"),
+                word.starts_with("manual")
+                    ? doubts_faults("if the listener acknowledges only processed records, confirm "
+                                    "it with --var SPRING_KAFKA_LISTENER_ACK_MODE=batch")
+                    : harmless(
+                          "it commits after processing, so only the number of repeats differs"),
                 "simulated as the ack-mode batch, which commits after the records of each poll");
         mode.key = "commit";
         mode.value = R"("sync")";
@@ -334,10 +340,10 @@ bool has_spring_file_name(std::string_view path)
                               "application application-* bootstrap bootstrap-*");
 }
 
-std::vector<std::string> implicit_spring_files(std::vector<SpringDocument> const& documents,
-                                               ReadOptions const& options)
+std::vector<ImplicitSpringFile> implicit_spring_files(std::vector<SpringDocument> const& documents,
+                                                      ReadOptions const& options)
 {
-    std::vector<std::string> files;
+    std::vector<ImplicitSpringFile> files;
     for (auto [application, own] : clients::by_application(documents, options)) {
         if (!has_spring_file_name(own.front().origin.file))
             continue;
@@ -351,12 +357,15 @@ std::vector<std::string> implicit_spring_files(std::vector<SpringDocument> const
         Facts unused;
         clients::SpringEnvironment const environment{own, options, unused};
         for (std::string const& path : candidates)
-            if (environment.is_active(clients::SpringFileName{path, options}.profile))
-                files.push_back(path);
+            if (bool const is_active =
+                    environment.is_active(clients::SpringFileName{path, options}.profile);
+                is_active || !environment.has_chosen_profiles())
+                files.push_back({path, is_active});
     }
     // The files without a profile come first, because they can deactivate the default profile.
-    std::ranges::stable_partition(files, [&](std::string const& path) {
-        return clients::SpringFileName{path, options}.profile.empty();
+    std::ranges::stable_partition(files, &ImplicitSpringFile::is_active);
+    std::ranges::stable_partition(files, [&](ImplicitSpringFile const& file) {
+        return clients::SpringFileName{file.path, options}.profile.empty();
     });
     return files;
 }

@@ -243,9 +243,29 @@ void require_editable_file(Sources const& sources, Origin const& origin)
         throw Uneditable{"the input is not a file"};
 }
 
+// A line in flow style has several entries. Any key that the import does not use can have a secret.
+bool has_unknown_entry(std::string_view line)
+{
+    static Pattern const entry(R"((?:^|[{\[,])[\s-]*["']?([\w./-]+)(?:["']?:\s|["']:|=)\s*)");
+    static Pattern const plain_value(
+        R"([{\[]|["']?(?:\d{1,3}|true|false|all)["']?\s*(?:[,}\]]|$))");
+    static Pattern const prefix(
+        R"((?:spring\.)?(?:kafka\.)?(?:cfg\.|producer\.|consumer\.)?(?:properties\.)?(.*))");
+    while (auto const found = entry.consume(line)) {
+        std::string key = kafka::lower((*found)[1]);
+        std::ranges::replace_if(key, [](char c) { return c == '_' || c == '-'; }, '.');
+        auto const parts = prefix.match(key);
+        if (!plain_value.starts(line) && !affects_scenario(key) &&
+            !(parts && affects_scenario((*parts)[1])) &&
+            !equals_one_of(key, {"name", "image", "type", "size"}))
+            return true;
+    }
+    return false;
+}
+
 // A patch quotes each line that it changes, and a last line without an ending if lines follow it.
 // That one can be any part of a secret, so it must be recognized as harmless.
-void require_printable_lines(EditableText const& text, TextEdits const& edits)
+void require_printable_lines(EditableText const& text, TextEdits const& edits, bool is_flow)
 {
     static Pattern const harmless_end(R"((?:[\s-]*["']?([\w.-]+)["']? [:=] ["']?)"
                                       R"((?:(\d{1,3}|true|false|all)["']?\s*|.*))|[\s\]}]*)");
@@ -254,7 +274,7 @@ void require_printable_lines(EditableText const& text, TextEdits const& edits)
         bool const is_appended = edit.offset == line.size();
         if (is_appended && line.ends_with('\n'))
             continue;
-        if (may_show_secret(line))
+        if (may_show_secret(line) || (is_flow && has_unknown_entry(line)))
             throw Uneditable{"a patch would quote a line that can have a secret"};
         if (!is_appended)
             continue;
@@ -277,7 +297,11 @@ Placement Sources::place(ValueChange change) const
             for (Site const& site : result.sites)
                 require_editable_file(*this, site.origin);
             for (auto const& [file, own] : edits({result}))
-                require_printable_lines(EditableText{contents.at(file)}, own);
+                require_printable_lines(EditableText{contents.at(file)}, own,
+                                        std::ranges::any_of(result.sites, [&](Site const& site) {
+                                            return site.origin.file == file &&
+                                                   site.origin.layout == Origin::Layout::flow;
+                                        }));
         }
     } catch (Uneditable const& error) {
         result.obstacle = error.reason;

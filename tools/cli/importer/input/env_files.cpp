@@ -117,6 +117,32 @@ bool is_service_env_file(InputFile const& file, std::span<InputFile const> other
     });
 }
 
+void report_skipped_env_file(std::string const& path, std::span<InputFile const> env_files,
+                             std::span<InputFile const> others, ReadOptions const& options,
+                             Facts& facts)
+{
+    static Pattern const definition(R"(^\s*(?:export\s+)?(\w+)\s*[=:])");
+    std::set<std::string> missing;
+    add_referenced_names(env_files, missing);
+    add_referenced_names(others, missing);
+    for (InputFile const& file : env_files)
+        for (Setting const& setting : parse_env_file(file.text, {file.name, 1}, BareNames::keep))
+            missing.erase(dotted_variable_name(setting.key));
+    // The file is no input, so its syntax errors must not stop the import.
+    std::string const text = load_input(path).text;
+    Origin origin{path};
+    for (std::string_view const line : kafka::split(text, '\n')) {
+        ++origin.line;
+        if (auto const found = definition.find(line);
+            found && missing.contains(dotted_variable_name((*found)[1])) &&
+            !options.variables.contains(std::string{(*found)[1]}))
+            facts.notes.push_back(
+                {origin, doubts_all("add this file with --from, or set the variable with --var"),
+                 printable_key((*found)[1]),
+                 "not applied: another env file replaces this one, but lacks the variable"});
+    }
+}
+
 Variables read_env_files(std::span<InputFile const> env_files, std::span<InputFile const> others,
                          ReadOptions& options, Facts& facts)
 {

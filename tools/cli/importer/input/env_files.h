@@ -11,6 +11,12 @@ namespace odradek::importer {
 // True if a Compose file among `others` names the file as an `env_file`.
 bool is_service_env_file(InputFile const& file, std::span<InputFile const> others);
 
+// Adds a doubt for each variable of Compose's .env at `path` that the inputs use, but that neither
+// --var nor the `env_files` in its place define.
+void report_skipped_env_file(std::string const& path, std::span<InputFile const> env_files,
+                             std::span<InputFile const> others, ReadOptions const& options,
+                             Facts& facts);
+
 // Fills options.env_files, and adds the variables that --var does not set. `others` are the
 // remaining inputs.
 // Returns the variables of a deployment's files, which lack those of a service's `env_file`.

@@ -2,12 +2,16 @@
 
 #include <algorithm>
 
+#include <fmt/ranges.h>
+
+#include "model/base/config/values.h"
 #include "tools/cli/importer/application/container_files.h"
 #include "tools/cli/importer/clients/client_reader.h"
 #include "tools/cli/importer/input/env_files.h"
 #include "tools/cli/importer/input/formats.h"
 #include "tools/cli/importer/input/pattern.h"
 #include "tools/cli/importer/input/properties.h"
+#include "tools/cli/importer/input/secrets.h"
 #include "tools/cli/importer/yaml/compose/compose_project.h"
 #include "tools/cli/importer/yaml/compose/compose_reader.h"
 #include "tools/cli/importer/yaml/yaml_parser.h"
@@ -59,6 +63,22 @@ std::optional<Setting> compose_variable(std::string const& name,
     return last;
 }
 
+// A bare NAME takes its value from Compose's environment, so it defines nothing in the file.
+void blank_bare_names(InputFile& file, std::span<InputFile const> others, Facts& facts)
+{
+    std::vector<std::string_view> lines = kafka::split(file.text, '\n');
+    for (Setting const& setting : parse_env_file(file.text, {file.name, 1}, BareNames::keep)) {
+        if (setting.reason != inherited_variable)
+            continue;
+        lines.at(static_cast<std::size_t>(setting.origin.line - 1)) = {};
+        if (setting.key.starts_with("KAFKA_") && is_service_env_file(file, others))
+            facts.notes.push_back({setting.origin, doubts_all("write NAME=VALUE"),
+                                   printable_key(setting.key),
+                                   "it has no value, and the process environment is not read"});
+    }
+    file.text = fmt::to_string(fmt::join(lines, "\n"));
+}
+
 }  // namespace
 
 // Compose pairs any of its default names with any override file.
@@ -105,18 +125,18 @@ Words add_compose_files(std::vector<InputFile>& env_files, std::vector<InputFile
     Words given;
     for (auto const* const inputs : {&env_files, &others})
         std::ranges::transform(*inputs, std::back_inserter(given), &InputFile::name);
-    auto const add = [&](std::string const& path, std::vector<InputFile>& inputs) {
-        if (!is_among_files(path, given))
-            if (auto file = load_implicit_file(path, options))
-                inputs.push_back(std::move(*file));
-    };
 
     // Like --env-file, a given file replaces .env, unless it is the env_file of a service.
     std::filesystem::path const directory = std::filesystem::path{files.front()}.parent_path();
-    if (std::ranges::all_of(env_files,
-                            [&](auto& file) { return is_service_env_file(file, others); }))
-        for (std::string const& path : default_env_files(directory))
-            add(path, env_files);
+    for (std::string const& path : default_env_files(directory)) {
+        if (is_among_files(path, given))
+            continue;
+        if (!std::ranges::all_of(env_files,
+                                 [&](auto& file) { return is_service_env_file(file, others); }))
+            report_skipped_env_file(path, env_files, others, options, facts);
+        else if (auto file = load_implicit_file(path, options))
+            blank_bare_names(env_files.emplace_back(std::move(*file)), others, facts);
+    }
 
     if (auto const listed = compose_variable("COMPOSE_FILE", env_files, options)) {
         for (std::string const& name : split_at_any(listed->value, ":"))
@@ -125,7 +145,9 @@ Words add_compose_files(std::vector<InputFile>& env_files, std::vector<InputFile
                     {listed->origin, doubts_all(), listed->key, unread_file_message(name)});
     } else if (files.size() == 1) {
         add_override_file(files);
-        add(files.back(), others);
+        if (!is_among_files(files.back(), given))
+            if (auto file = load_implicit_file(files.back(), options))
+                others.push_back(std::move(*file));
     }
     auto const profiles = compose_variable("COMPOSE_PROFILES", env_files, options);
     return profiles && options.profiles.empty() ? split_at_any(profiles->value, ", ")

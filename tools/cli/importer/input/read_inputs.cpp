@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "tools/cli/host/user_error.h"
 #include "tools/cli/importer/clients/client_reader.h"
 #include "tools/cli/importer/input/env_files.h"
 #include "tools/cli/importer/input/formats.h"
@@ -22,16 +23,24 @@ static void add_spring_files(std::vector<SpringDocument>& spring, ReadOptions co
 {
     std::set<std::string> seen;
     for (bool has_grown = true; std::exchange(has_grown, false);)
-        for (std::string const& path : implicit_spring_files(spring, options)) {
-            auto const file =
-                seen.insert(path).second ? load_implicit_file(path, options) : std::nullopt;
-            if (!file)
+        for (auto const& [path, is_active] : implicit_spring_files(spring, options)) {
+            if (!seen.insert(path).second)
                 continue;
             std::vector<SpringDocument> documents;
-            if (has_yaml_file_name(path))
-                documents = read_yaml({*file}, options, facts);
-            else
-                read_properties_text({{path, 1}, file->text}, options, facts, documents);
+            try {
+                auto const file = load_implicit_file(path, options);
+                if (!file)  // An empty file still defines its profile.
+                    documents.push_back({Origin{path}});
+                else if (has_yaml_file_name(path))
+                    documents = read_yaml({*file}, options, facts);
+                else
+                    read_properties_text({{path, 1}, file->text}, options, facts, documents);
+            } catch (cli::UserError const&) {
+                if (is_active)
+                    throw;
+                facts.notes.push_back({Origin{path}, doubts_all("select profiles with --profile"),
+                                       "", "the file of this inactive profile cannot be read"});
+            }
             for (SpringDocument& document : documents)
                 spring.emplace_back(std::move(document)).is_implicit = true;
             has_grown = true;

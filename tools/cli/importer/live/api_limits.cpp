@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/base/protocol/internal_topics.h"
+#include "model/base/versions/version.h"
 
 namespace odradek::importer {
 
@@ -24,10 +25,16 @@ void report_unread_quorum(Facts const& live, DescribedConfig const& broker, Fact
             return has_controller_role(node.settings);
         });
     };
+    // Since 4.1, a new cluster has eligible leader replicas, but an upgraded one need not.
+    bool const lacks_elr = std::ranges::all_of(live.kafka_versions, [](auto const& stated) {
+        auto const version = kafka::parse_kafka_version(stated.value);
+        return version && *version < kafka::KafkaVersion{4, 1};
+    });
     if (files.features.empty())
         gaps.add("feature levels such as metadata.version are not read; add the output of "
                  "`kafka-features describe` with --from",
-                 harmless("feature levels choose between protocols with the same guarantees"));
+                 lacks_elr ? harmless("the scenario has no eligible leader replicas to rely on")
+                           : doubts_faults());
     if (files.voters.empty() && broker.value("controller.quorum.voters").empty())
         gaps.add("the voters of the KRaft quorum are not read; add the output of "
                  "`kafka-metadata-quorum describe --status` with --from",

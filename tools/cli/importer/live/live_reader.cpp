@@ -220,8 +220,8 @@ private:
     void report_version()
     {
         if (versions_.empty()) {
-            gaps_.add("the brokers did not reveal their Kafka version; set it with --kafka",
-                      impacts::recent_version);
+            // An empty version makes plan_version() ask for --kafka.
+            live_.kafka_versions.push_back({"", origin_, Precedence::observed});
             return;
         }
         live_.kafka_versions.push_back(

@@ -30,6 +30,7 @@ struct ClusterOptions {
     std::int64_t network_rate{0};  // Of each broker, in bits per second.
     std::int64_t disk_rate{0};     // The same.
     std::int64_t disk_bytes{0};    // Of each disk of a broker.
+    bool is_served{false};         // Real clients are under test, and there is no --kafka.
 };
 
 struct PlannedTopic {

@@ -35,6 +35,8 @@ std::optional<Fact<KafkaVersion>> stated_version(Merge& merge)
 {
     std::vector<Fact<KafkaVersion>> versions;
     for (auto const& stated : merge.facts.kafka_versions) {
+        if (stated.value.empty())  // A running cluster did not reveal it.
+            continue;
         auto const version = minor_release_of(stated.value);
         if (!version)
             refuse(stated.origin, "invalid Kafka version", "write it as 4.1 or 4.1.2");
@@ -183,6 +185,11 @@ void plan_version(Merge& merge)
             merge.report_override("--kafka", stated->origin, "Kafka " + to_string(stated->value));
         return;
     }
+    for (auto const& hidden : merge.facts.kafka_versions)
+        if (hidden.value.empty() && !is_known)
+            merge.ledger.difference(hidden.origin, "",
+                                    "the brokers did not reveal their Kafka version",
+                                    doubts_faults("set it with --kafka"));
     Fact<KafkaVersion> version = stated ? *stated : VersionEvidence{merge.facts}.guess();
     if (target.zookeeper && (!stated || version.value > last_with_zookeeper)) {
         if (is_known)
@@ -198,9 +205,10 @@ void plan_version(Merge& merge)
                                 fmt::format("Kafka {} is not simulated, so the scenario has the "
                                             "defaults, bugs and fixes of {}",
                                             to_string(version.value), to_string(target.kafka)),
-                                version.value >= kafka::KafkaVersion{3, 0} &&
+                                merge.options.is_served && version.value >= KafkaVersion{3, 0} &&
                                         version.value < target.kafka
-                                    ? impacts::recent_version
+                                    ? harmless("the clients are under test, and the defaults that "
+                                               "decide durability are the same since 3.0")
                                     : doubts_faults("accept that version with --kafka"));
 }
 

@@ -106,8 +106,9 @@ Element doubts_section(Ledger const& ledger)
                                              : fmt::format("{}; {}", reason, impact.text())}]
                     .emplace(subject, impact);
     Element section = Element::array("doubts");
-    section.comment = "These differences can hide a failure, so the scenario cannot pass. Import "
-                      "the missing input, or correct the scenario and delete the entry.";
+    section.comment = "These differences can hide a failure, so the runs that they concern "
+                      "cannot pass. Import the missing input, or correct the scenario and delete "
+                      "the entry.";
     for (auto const& [doubt, occurrences] : doubts)
         section.add(Element::object(
             "", {Element::text("about", std::string{doubt_scope_name(doubt.first)}),

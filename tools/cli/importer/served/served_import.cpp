@@ -141,6 +141,7 @@ private:
             return fails;
         });
         ClusterOptions options;
+        options.is_served = true;
         if (!definition_.has_listeners)
             options.brokers = 3;
         if (take_authorizer() && !brokers.front().setting("zookeeper.connect").empty())

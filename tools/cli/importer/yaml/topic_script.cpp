@@ -63,6 +63,15 @@ bool changes_cluster(std::string const& word)
 
 }  // namespace
 
+Impact impact_of_unread_topics(Facts const& facts)
+{
+    bool const is_described = std::ranges::any_of(facts.topics, [](TopicFacts const& topic) {
+        return !topic.partitions.empty() && topic.partitions.front().isr;
+    });
+    return is_described ? harmless("another input describes the resulting topics")
+                        : doubts_all("add the output of `kafka-topics --describe` with --from");
+}
+
 std::string command_text(YamlNode const& command, FieldReader const& read)
 {
     std::string text = read.peek(command).text;
@@ -101,6 +110,7 @@ bool read_topic_script(YamlNode const& command, FieldReader const& read)
         return false;
     std::set<std::string> created;
     bool incomplete = false;
+    bool changes_servers = false;
     std::string variables;
     Words earlier;
     Words previous;
@@ -123,6 +133,10 @@ bool read_topic_script(YamlNode const& command, FieldReader const& read)
                 for (std::string const& name :
                      expand_variables(*word, VariableSyntax::compose, read.lookup).unresolved)
                     variables = " (the variable " + name + " is not set)";
+        changes_servers |= std::ranges::any_of(words, [](std::string const& word) {
+            return equals_one_of(
+                word, {"brokers", "--entity-type=brokers", "--broker", "--broker-defaults"});
+        });
         if (!topic)
             incomplete = true;
         else if (created.insert(topic->name).second)
@@ -134,9 +148,11 @@ bool read_topic_script(YamlNode const& command, FieldReader const& read)
     if (incomplete)
         read.difference(command,
                         "it changes topics or settings, but only literal `kafka-topics --create` "
-                        "commands are imported; add the output of `kafka-topics --describe`" +
+                        "commands are imported" +
                             variables,
-                        doubts_all());
+                        changes_servers
+                            ? doubts_all("move the brokers' settings into their environment")
+                            : impact_of_unread_topics(read.facts));
     read.use(command);
     return true;
 }

@@ -22,4 +22,8 @@ bool read_topic_command(ScriptCommand const& command, Facts& facts);
 // Reads KAFKA_CREATE_TOPICS of the wurstmeister image.
 void read_topic_variable(YamlNode const& environment, FieldReader const& read);
 
+// The impact of commands that create unknown topics. Transcripts are read before YAML files, so
+// `facts` has any output of `kafka-topics --describe`.
+Impact impact_of_unread_topics(Facts const& facts);
+
 }  // namespace odradek::importer

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "tools/cli/importer/input/input_error.h"
+#include "tools/cli/importer/input/pattern.h"
 #include "tools/cli/importer/yaml/compose/client_addresses.h"
 #include "tools/cli/importer/yaml/compose/compose_project.h"
 #include "tools/cli/importer/yaml/compose/compose_server.h"
@@ -79,6 +80,19 @@ bool shares_broker_env_file(YamlNode const& service, YamlNode const& services,
     };
     return service["env_file"] && !has_kafka_image(service) &&
            std::ranges::any_of(services.children, has_same_settings);
+}
+
+bool runs_unknown_script(std::string_view command)
+{
+    static Pattern const script(R"([\w.-]*\.sh\b)");
+    static Pattern const of_kafka(
+        R"((?:kafka-(?:console-.*|verifiable-.*|.*-perf-test|.*-groups|topics|configs|acls|storage)"
+        R"(|broker-api-versions|cluster|features|get-offsets|log-dirs|metadata-.*|dump-log))"
+        R"(|connect-(?:standalone|distributed|mirror-maker)|zookeeper-shell)\.sh)");
+    while (auto const found = script.consume(command))
+        if (!of_kafka.matches(found->front()))
+            return true;
+    return false;
 }
 
 class ComposeCluster {
@@ -181,16 +195,15 @@ private:
             // The caller reads the scripts of resolved services.
             bool const has_unread_script =
                 !read_.is_resolved() &&
-                (is_setup || contains_one_of(command_text(service["entrypoint"], read_) +
-                                                 command_text(service["command"], read_),
-                                             {".sh"}));
+                (is_setup || runs_unknown_script(command_text(service["entrypoint"], read_) + " " +
+                                                 command_text(service["command"], read_)));
             if (identify_image(image).family != ImageFamily::unknown ||
                 contains_one_of(image + ":", {"/kafka:"}) || is_setup)
                 read_.difference(service,
                                  "it is not recognized as a server, and any topics that "
                                  "it creates are not imported",
                                  has_unread_script
-                                     ? doubts_all("add the output of `kafka-topics --describe`")
+                                     ? impact_of_unread_topics(read_.facts)
                                      : harmless("none of its commands creates a topic"));
             read_.ignore(service, "not a Kafka or ZooKeeper server");
         }

@@ -61,11 +61,19 @@ KafkaImage service_image(YamlNode const& service, FieldReader const& read)
     return image;
 }
 
-bool only_starts_kafka(std::string const& script)
+bool only_starts_kafka(std::string_view script)
 {
-    static Pattern const known(R"( (?:(?:\S*sh\s+-\w*c|exec|export|\w+=\$\(|["']) )*)"
-                               R"(\S*(?:kafka-storage|kafka-server-start|/docker/run)\b[^>]*| )");
-    return std::ranges::all_of(split_at_any(script, ";&|\n"),
+    // Continuations, comments, and redirections that write no file.
+    static Pattern const filler(R"((?m)\\\n|\n\s*--|^\s*#.*|[\d&]?>(?:&\d|\s*/dev/null))");
+    std::string plain;
+    for (std::string_view rest = script; auto const found = filler.consume(rest); script = rest)
+        plain.append(script.substr(0, script.size() - rest.size() - found->front().size())) += ' ';
+    plain += script;
+    static Pattern const known(
+        R"( (?:(?:\S*sh\s+-\w*c|exec|export|\w+=\$\(|["']) )*)"
+        R"((?:\S*(?:kafka-storage|kafka-server-start|/docker/run)\b[^>]*)"
+        R"(|(?:set(?:\s+(?:[-+]\w+|pipefail))+|sleep\s+[\d.]+[sm]?)["'\s]*)?)");
+    return std::ranges::all_of(split_at_any(plain, ";&|\n"),
                                [](std::string const& command) { return known.matches(command); });
 }
 
