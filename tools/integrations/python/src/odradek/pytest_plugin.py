@@ -61,7 +61,7 @@ def _check_clusters(item: pytest.Item, failed: bool) -> str:
 
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_setup(item: pytest.Item) -> Generator[None, Any]:
-    """A fixture can still finish its simulation, so that one is checked when the process exits."""
+    """A fixture can still finish its simulation, so that one is checked after the last test."""
     yield
     item.stash[_EARLIER_SIMULATIONS] = _unreported.known()
 
@@ -73,6 +73,13 @@ def pytest_runtest_call(item: pytest.Item) -> None:
         item.stash[_VERDICT_FAILED] = True
         pytest.fail(message, pytrace=False)
     if message := _unreported.take(item.stash[_EARLIER_SIMULATIONS]):
+        pytest.fail(message, pytrace=False)
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_runtest_teardown(nextitem: pytest.Item | None) -> None:
+    """All fixtures have ended after the last test. pytest-xdist ignores a worker's exit code."""
+    if nextitem is None and (message := _unreported.take(set())):
         pytest.fail(message, pytrace=False)
 
 
