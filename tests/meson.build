@@ -219,7 +219,7 @@ endforeach
 test('digest_sample', test_python, args: [files('digest_test.py'), '--sample'], suite: 'quick',
   priority: 1, kwargs: quick_defaults)
 # These run hundreds of generated or converted scenarios, so the slow suites have only samples.
-sweep_tests = ['both_modes', 'generated/features', 'generated/generated',
+sweep_tests = ['both_modes', 'events/sweep', 'generated/features', 'generated/generated',
   'verdicts/explore_schedules']
 foreach path : run_command(find, root / 'tests', '.', '-name', 'node_modules', '-prune', '-o',
     '-name', '*_test.py', '-print', check: true).stdout().strip().split('\n')
@@ -242,6 +242,7 @@ endforeach
 test('version', test_python, args: [files('../tools/scripts/copy_version.py'), '--check'])
 
 foreach name, args : {
+  'events/sweep': [files('events/oracle_test.py'), '--seeds=1..2000', '--jobs=2'],
   'generated/features': [files('generated/generated_test.py'), '--features', '--seeds=1..60'],
   'generated/sample': [files('generated/generated_test.py'), '--seeds=1..30', '--no-pinned'],
   'manual/reference': [files('../tools/manual/generate.py'), odradek, '--check'],
