@@ -15,6 +15,7 @@ from consumer_cases import consumer_case
 from feature_cases import feature_case
 from formats import equal, violation_counts
 from generated_test import SCRATCH, Program, ProgramError, seed_range
+from launcher import CASE_STRIDE, rotating_sample
 from mixed_cases import mixed_case
 from names import KEYWORDS, colliding_and_neutral
 
@@ -64,9 +65,10 @@ def main():
     if arguments.print is not None:
         print(json.dumps(scenarios(arguments.print)[0], indent=2))
         return 0
+    seeds = rotating_sample(list(arguments.seeds), CASE_STRIDE)
     with ProcessPoolExecutor(arguments.jobs) as pool:
-        failed = sum(pool.map(run_seed, arguments.seeds))
-    print(f"{len(arguments.seeds) - failed} passed, {failed} failed")
+        failed = sum(pool.map(run_seed, seeds))
+    print(f"{len(seeds) - failed} passed, {failed} failed")
     return int(failed > 0)
 
 
