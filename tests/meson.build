@@ -242,6 +242,8 @@ endforeach
 test('version', test_python, args: [files('../tools/scripts/copy_version.py'), '--check'])
 
 foreach name, args : {
+  # With ZooKeeper, this seed's ISR has one replica between two samples.
+  'events/short_dip': [files('events/oracle_test.py'), '--seeds=556..556'],
   'events/sweep': [files('events/oracle_test.py'), '--seeds=1..2000', '--jobs=2'],
   'generated/features': [files('generated/generated_test.py'), '--features', '--seeds=1..60'],
   'generated/sample': [files('generated/generated_test.py'), '--seeds=1..30', '--no-pinned'],

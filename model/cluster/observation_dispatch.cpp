@@ -304,6 +304,10 @@ void Cluster::give_observations(NodeId node)
         for (Observation const& event : parts.derived.derive(time, observation))
             pass_event(event);
     }
+    // With ZooKeeper, the metadata can change after the observation that reports the change.
+    if (scenario_->cluster.zookeeper &&
+        std::exchange(parts.followed_turn, parts.metadata_turn) != parts.metadata_turn)
+        changes_gauges = true;
     if (changes_gauges)
         parts.measures.follow_metadata(
             [&](MetricBound const& bound) { return reading(bound, situation(), parts.figures); });

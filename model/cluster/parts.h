@@ -62,6 +62,7 @@ struct Cluster::Parts {
     sim::Cloned<DelayTracker> delays;
     sim::Instant last_restart;       // When a clean or rolling restart last had a server down.
     std::uint64_t metadata_turn{1};  // Incremented whenever the metadata may have changed.
+    std::uint64_t followed_turn{0};  // The last one that the bounds have seen, with ZooKeeper.
     std::optional<NodeId> active_controller;  // The last known active controller.
     Offset metadata_reported_until{0};  // Metadata records below this offset were already reported.
     DerivedEvents derived;
