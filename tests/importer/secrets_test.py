@@ -222,9 +222,11 @@ class Secrets(unittest.TestCase):
         ):
             with self.subTest(secret=secret[0], ending=ending):
                 text = files_of([secret], False)["s.properties"].rstrip() + ending
-                # Without the newline, a patch may need to quote the secret's line, and is refused.
+                # Without the newline, a setting cannot follow the last line without quoting it.
+                # It goes before a recognized secret, and is left to the user after any other.
                 patch = self.assess({"s.properties": text}, row)
-                self.assertTrue(patch["file"] or not ending)
+                is_recognized = secret != SERVER_SECRETS[-1]
+                self.assertEqual(bool(patch["file"]), bool(ending) or is_recognized)
 
     def test_scenarios_and_options(self):
         scenario = {
