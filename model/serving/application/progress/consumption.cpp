@@ -16,7 +16,6 @@
 
 namespace odradek::kafka::serving {
 
-// ZooKeeper mode reports no ConfigChanged, so the scenario and CreateTopics requests are read too.
 Consumption::Consumption(std::vector<Topic> const& topics)
 {
     for (Topic const& topic : topics)
