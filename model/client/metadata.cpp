@@ -149,6 +149,19 @@ void Metadata::add_topics(std::vector<std::string> const& topics)
         }
 }
 
+void Metadata::use_topic(std::string const& topic)
+{
+    if (std::ranges::contains(topics_, topic))
+        return;
+    topics_.push_back(topic);
+    auto& unseen = config_.creates.unseen;
+    if (!std::ranges::contains(unseen, topic, &TopicsByAsking::Topic::name))
+        unseen.push_back({topic, config_.creates.others});
+    wanted_ = true;
+    has_unasked_topic_ = under_way_;
+    not_before_ = {};
+}
+
 void Metadata::on_response(Env const& env, MetadataResponse const& response, Out& out)
 {
     under_way_ = false;
@@ -176,6 +189,10 @@ void Metadata::on_response(Env const& env, MetadataResponse const& response, Out
     if (update.incomplete)
         wanted_ = true;
     refreshed(env);
+    if (std::exchange(has_unasked_topic_, false)) {
+        wanted_ = true;
+        not_before_ = {};
+    }
     out.observe(MetadataRefreshed{config_.client});
 }
 

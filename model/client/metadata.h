@@ -64,6 +64,9 @@ public:
     void request_update() { wanted_ = true; }
     // Of these too; asked for at once when one is new.
     void add_topics(std::vector<std::string> const& topics);
+    // A scripted client's application names a topic. If it is new, no backoff applies
+    // (Metadata.requestUpdateForNewTopics).
+    void use_topic(std::string const& topic);
     void allow_creation(std::string const& topic) { config_.creates.allow(topic); }
     bool update_wanted() const { return wanted_; }
     // How many answers have come.
@@ -101,6 +104,7 @@ private:
     TransactionVersion transaction_version_{TransactionVersion::tv0};
     bool wanted_{true};
     bool under_way_{false};
+    bool has_unasked_topic_{false};  // The request in flight lacks it.
     bool knows_features_{false};
     bool has_rebootstrapped_{false};
     std::uint64_t updates_{0};

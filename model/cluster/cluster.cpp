@@ -1,6 +1,7 @@
 #include "model/cluster/cluster.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include <fmt/format.h>
@@ -21,14 +22,17 @@
 
 namespace odradek::kafka {
 
+static bool upgrades_reassignments(Action const& action)
+{
+    auto const* const restart = std::get_if<CleanRestartDetails>(&action.with);
+    return restart != nullptr && restart->kafka &&
+           default_switches(*restart->kafka)[rule::reassignment_waits_for_added_only];
+}
+
 // Whether a controller of this run can follow KAFKA-19975, from the start or after an upgrade.
 static bool relaxes_reassignments(Scenario const& scenario)
 {
-    auto const upgrades = [](auto const& step) {
-        auto const* const restart = std::get_if<CleanRestartDetails>(&step.action.with);
-        return restart != nullptr && restart->kafka &&
-               default_switches(*restart->kafka)[rule::reassignment_waits_for_added_only];
-    };
+    auto const upgrades = [](auto const& step) { return upgrades_reassignments(step.action); };
     return scenario.protocol[rule::reassignment_waits_for_added_only] ||
            std::any_of(scenario.timeline.begin(), scenario.timeline.end(), upgrades) ||
            (scenario.chaos &&
@@ -452,13 +456,26 @@ RunResult Cluster::stop(std::string because)
 
 void Cluster::lengthen_timeline(std::shared_ptr<Scenario const> const& longer)
 {
+    std::size_t const known = parts_->steps.script.step_count();
+    ENSURE(known <= longer->timeline.size(), "an extended timeline contains all existing steps");
+    std::vector<std::shared_ptr<Step const>> steps;
+    for (Step const& step : std::span{longer->timeline}.subspan(known))
+        steps.push_back(std::make_shared<Step const>(step));
+    add_steps(steps);
+}
+
+std::uint32_t Cluster::add_steps(std::vector<std::shared_ptr<Step const>> const& steps)
+{
     if (!begun_)
         begin();
     engine_->advance_to(now());  // No event is their cause.
-    if (relaxes_reassignments(*longer))
-        judges().relax_reassignments();
-    parts_->steps.add_steps(longer, engine_->agenda(), engine_->chance());
+    for (auto const& step : steps)
+        if (upgrades_reassignments(step->action))
+            judges().relax_reassignments();
+    std::uint32_t const first =
+        parts_->steps.add_steps(steps, engine_->agenda(), engine_->chance());
     check_conditions();
+    return first;
 }
 
 void Cluster::on_tick(sim::Event const& event)

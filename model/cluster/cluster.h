@@ -188,6 +188,8 @@ public:
     // behind those added before). Everything else of it is as it was. They begin only before the
     // scenario's duration is over.
     void lengthen_timeline(std::shared_ptr<Scenario const> const& longer);
+    // The same for steps that the caller has validated. Returns the first one's number.
+    std::uint32_t add_steps(std::vector<std::shared_ptr<Step const>> const& steps);
     void crash(NodeId node);
     void start(NodeId node);
     void crash_for(NodeId node, sim::Duration down);

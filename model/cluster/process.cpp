@@ -13,6 +13,8 @@ Process::Process(Producer&& producer) : kind_(std::move(producer)) {}
 Process::Process(Reader&& reader) : kind_(std::move(reader)) {}
 Process::Process(Admin&& admin) : kind_(std::move(admin)) {}
 Process::Process(Transformer&& transformer) : kind_(std::move(transformer)) {}
+Process::Process(ScriptedProducer&& producer) : kind_(std::move(producer)) {}
+Process::Process(ScriptedConsumer&& consumer) : kind_(std::move(consumer)) {}
 Process::Process(ExternalClient client) : kind_(client) {}
 Process::Process(std::unique_ptr<ExtensionProcess> process)
     : kind_(ExtensionHost{std::move(process)})

@@ -13,6 +13,8 @@
 #include "model/client/consumer/reader.h"
 #include "model/client/external_client.h"
 #include "model/client/producer/producer.h"
+#include "model/client/scripted/scripted_consumer.h"
+#include "model/client/scripted/scripted_producer.h"
 #include "model/client/transformer.h"
 #include "model/cluster/external/wire_listener.h"
 #include "model/kafka/machine/machine.h"
@@ -30,7 +32,8 @@ namespace odradek::kafka {
 class Process {
 public:
     using Kinds = std::variant<KafkaRaftServer, Producer, Reader, Admin, Transformer, KafkaServer,
-                               zookeeper::Server, zookeeper::Shell, ExternalClient, ExtensionHost>;
+                               zookeeper::Server, zookeeper::Shell, ExternalClient, ExtensionHost,
+                               ScriptedProducer, ScriptedConsumer>;
 
     explicit Process(KafkaRaftServer&& server);
     explicit Process(KafkaServer&& server);
@@ -40,6 +43,8 @@ public:
     explicit Process(Reader&& reader);
     explicit Process(Admin&& admin);
     explicit Process(Transformer&& transformer);
+    explicit Process(ScriptedProducer&& producer);
+    explicit Process(ScriptedConsumer&& consumer);
     explicit Process(ExternalClient client);
     explicit Process(std::unique_ptr<ExtensionProcess> process);
     Process(Process const& other);

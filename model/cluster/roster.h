@@ -24,6 +24,7 @@ public:
         sim::Instant start;
         std::optional<sim::Instant> stop;
         bool later{false};  // Only a step starts it.
+        bool is_scripted{false};
     };
 
     explicit Roster(BrokerId first_broker = BrokerId{1}) : first_broker_(first_broker) {}

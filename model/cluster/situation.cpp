@@ -27,6 +27,9 @@ ExternalWorkload const* Situation::program(Roster::Client const& client) const
 
 bool Situation::is_absent(NodeId node) const
 {
+    // A test can add a scripted client during a run, so the earlier steps must not find it.
+    if (std::optional<std::uint32_t> const client = roster.client_number(node))
+        return roster.plans()[*client].is_scripted && now() < roster.plans()[*client].start;
     return processes != nullptr && (*processes)[node].excluded && roster.is_broker(node);
 }
 

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "model/base/versions/version.h"
+#include "model/scenario/sections/calls.h"
 #include "model/scenario/sections/security.h"
 #include "model/scenario/terms.h"
 
@@ -69,6 +70,7 @@ enum class Verb : std::uint8_t {
     add_broker,
     decommission,
     unreachable_address,
+    call,
 };
 
 std::string_view to_string(Verb verb);  // As in the file: "power-loss".
@@ -367,7 +369,7 @@ using Details = std::variant<
     UpdateFeaturesDetails, UnregisterBrokerDetails, SetWorkloadDetails, NoteDetails, SeekDetails,
     BounceDetails, ResetOffsetsDetails, DeleteOffsetsDetails, DeleteGroupDetails,
     CleanRestartDetails, MigrateDetails, DropDetails, RemoteStoreDetails, MoveReplicaDetails,
-    ChangePasswordDetails, AclSpec, ScalingDetails, AddressDetails>;
+    ChangePasswordDetails, AclSpec, ScalingDetails, AddressDetails, CallDetails>;
 
 // What is done to whom, for how long; shared by timeline steps and chaos faults.
 struct Action {

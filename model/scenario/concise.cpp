@@ -8,6 +8,8 @@
 
 #include "model/scenario/json.h"
 #include "model/scenario/reader.h"
+#include "model/scenario/shapes.h"
+#include "model/scenario/write.h"
 
 namespace odradek::kafka {
 
@@ -149,17 +151,40 @@ std::string lay_out(Node const& node, std::size_t depth, std::size_t used)
     return text + "\n" + std::string(depth * 2, ' ') + (is_object ? "}" : "]");
 }
 
+// Calls are written without defaults anyway, and a saved test can have thousands.
+bool is_timed_call(Step const& step)
+{
+    return step.action.verb == Verb::call && step.id.empty() &&
+           std::holds_alternative<At>(step.trigger);
+}
+
+Node concise_tree(Scenario const& scenario)
+{
+    Scenario others = scenario;
+    std::erase_if(others.timeline, is_timed_call);
+    std::string const resolved = resolved_json(others);
+    Diagnostics quiet;
+    Node root = *parse_json(resolved, quiet.add_text("", resolved), quiet);
+    assign_pointers(root, "");
+    leave_out(root, root, others);
+    unquote(root, root, others);
+    if (others.timeline.size() == scenario.timeline.size())
+        return root;
+    Node& timeline = member_named(root, "timeline");
+    std::vector<Node> steps;
+    auto other = timeline.items.begin();
+    for (Step const& step : scenario.timeline)
+        steps.push_back(is_timed_call(step) ? write(step_shape, &step) : std::move(*other++));
+    timeline = array_node(std::move(steps));
+    return root;
+}
+
 }  // namespace
 
 std::string concise_json(Scenario const& scenario, std::vector<std::string> const& whys)
 {
-    std::string const resolved = resolved_json(scenario);
-    Diagnostics quiet;
-    std::optional<Node> root = parse_json(resolved, quiet.add_text("", resolved), quiet);
-    assign_pointers(*root, "");
-    leave_out(*root, *root, scenario);
-    unquote(*root, *root, scenario);
-    if (Member* const timeline = root->member("timeline"))
+    Node root = concise_tree(scenario);
+    if (Member* const timeline = root.member("timeline"))
         for (std::size_t i = 0; i < std::min(whys.size(), timeline->value.items.size()); ++i) {
             if (whys[i].empty())
                 continue;
@@ -169,7 +194,7 @@ std::string concise_json(Scenario const& scenario, std::vector<std::string> cons
             why.value.text = whys[i];
             timeline->value.items[i].members.push_back(std::move(why));
         }
-    return lay_out(*root, 0, 0) + "\n";
+    return lay_out(root, 0, 0) + "\n";
 }
 
 }  // namespace odradek::kafka

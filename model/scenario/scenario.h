@@ -494,6 +494,8 @@ struct Workload {
     std::variant<ProducerWorkload, ReaderWorkload, TransformWorkload, ExternalWorkload> is;
     Source source;
     std::vector<std::int32_t> bootstrap{};  // Broker IDs. Empty: all but the spare ones.
+    // A producer or consumer without topics of its own. It makes only the calls of `call` steps.
+    bool is_scripted{false};
 
     bool operator==(Workload const&) const = default;
 

@@ -31,6 +31,8 @@ extern Shape const reader_shape;  // This and group_shape describe a ReaderWorkl
 extern Shape const group_shape;
 extern Shape const share_group_shape;
 extern Shape const transform_shape;
+extern Shape const scripted_producer_shape;
+extern Shape const scripted_consumer_shape;
 extern Shape const external_shape;
 extern Shape const program_shape;
 extern Shape const http_shape;
@@ -85,6 +87,7 @@ Node labels_node(Labels const& labels);
 // `given` locates errors: it is the configuration's node, or else the workload's.
 void check_producer_config(Decoder& decoder, Node const& given, ConfigMap const& config);
 void check_member_config(Decoder& decoder, Node const& given, ConfigMap const& config);
+void check_call_target(Decoder& decoder, Node const& target, Action const& action);
 // Takes the enclosing workload, because it needs its name and count.
 void finish_transform(Decoder& decoder, Fields& fields, Workload& workload);
 inline constexpr std::string_view librdkafka_config_doc =

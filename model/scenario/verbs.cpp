@@ -160,6 +160,8 @@ constexpr std::array rows{
             "makes new connections to a server fail, like a wrong advertised address or a DNS "
             "outage; open connections keep working",
             "the address of {} cannot be reached", "the addresses of {} cannot be reached"},
+    VerbRow{Verb::call, "call", special, clients, "admin", 0,
+            "makes a scripted client call a method, such as send() or poll()"},
 };
 
 constexpr bool is_in_order()

@@ -18,7 +18,14 @@ constexpr std::uint64_t undo_bit = std::uint64_t{1} << 63;
 Timeline::Timeline(std::vector<TimelineStep> steps)
 {
     for (TimelineStep& step : steps)
-        steps_.push_back({std::move(step), 0});
+        append(std::move(step));
+}
+
+void Timeline::append(TimelineStep step)
+{
+    if (std::holds_alternative<TimelineStep::After>(step.trigger))
+        followers_.push_back(static_cast<std::uint32_t>(steps_.size()));
+    steps_.push_back({std::move(step), 0});
 }
 
 void Timeline::schedule_begin(Agenda& agenda, Instant at, std::uint32_t step)
@@ -41,7 +48,7 @@ void Timeline::begin(Agenda& agenda, Chance& chance)
 
 void Timeline::add(Agenda& agenda, Chance& chance, TimelineStep step)
 {
-    steps_.push_back({std::move(step), 0});
+    append(std::move(step));
     schedule_first(agenda, chance, static_cast<std::uint32_t>(steps_.size() - 1));
 }
 
@@ -112,11 +119,11 @@ void Timeline::ended(Agenda& agenda, Chance& chance, std::uint32_t step)
 {
     if (closed_)
         return;
-    for (std::uint32_t i = 0; i < steps_.size(); ++i) {
-        auto const* after = std::get_if<TimelineStep::After>(&steps_[i].step.trigger);
-        if (after == nullptr || after->step != step)
+    for (std::uint32_t const i : followers_) {
+        auto const& after = std::get<TimelineStep::After>(steps_[i].step.trigger);
+        if (after.step != step)
             continue;
-        Duration const delay = std::max(chance.sample(delay_site, i, after->delay), Duration{});
+        Duration const delay = std::max(chance.sample(delay_site, i, after.delay), Duration{});
         schedule_begin(agenda, agenda.now() + delay, i);
     }
 }

@@ -84,6 +84,7 @@ private:
         TimelineStep step;
         std::uint64_t begun{0};  // Times scheduled to begin; the last one's occurrence.
     };
+    void append(TimelineStep step);
     void schedule_first(Agenda&, Chance&, std::uint32_t step);
     void schedule_begin(Agenda&, Instant at, std::uint32_t step);
     void schedule(Agenda&, Instant at, Due due);
@@ -91,6 +92,7 @@ private:
     void ended(Agenda&, Chance&, std::uint32_t step);
 
     std::vector<State> steps_;
+    std::vector<std::uint32_t> followers_;  // The steps that wait for another one.
     std::vector<Due> under_way_;
     Instant end_of_last_step_;
     bool closed_{false};

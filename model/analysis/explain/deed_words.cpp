@@ -323,6 +323,8 @@ std::string sentence(Action const& action, Cluster const& cluster)
                with_version(action);
     }
     switch (action.verb) {
+    case Verb::call:
+        return fmt::format("{} calls {}", who, call_text(std::get<CallDetails>(action.with)));
     case Verb::migrate:
         switch (std::get<MigrateDetails>(action.with).step) {
         case MigrationStep::controllers:

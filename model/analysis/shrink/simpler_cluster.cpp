@@ -162,6 +162,8 @@ void change_topics(Workload& workload,
 
 bool has_nothing_to_do(Workload const& workload)
 {
+    if (workload.is_scripted)
+        return false;
     if (auto const* producer = std::get_if<ProducerWorkload>(&workload.is))
         return producer->topics.empty();
     if (auto const* reader = std::get_if<ReaderWorkload>(&workload.is))
@@ -196,9 +198,11 @@ void sweep_clients(Scenario& scenario)
     });
     std::erase_if(scenario.timeline, [&](Step const& step) {
         auto const* set = std::get_if<SetWorkloadDetails>(&step.action.with);
-        return set != nullptr &&
-               std::none_of(scenario.workloads.begin(), scenario.workloads.end(),
-                            [&](Workload const& one) { return one.name == set->workload; });
+        auto const* call = std::get_if<CallDetails>(&step.action.with);
+        std::string const named = set != nullptr    ? set->workload
+                                  : call != nullptr ? call->consumer
+                                                    : "";
+        return !named.empty() && !std::ranges::contains(scenario.workloads, named, &Workload::name);
     });
 }
 

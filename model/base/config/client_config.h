@@ -36,6 +36,7 @@ struct TopicsByAsking {
     };
     std::vector<Topic> unseen;  // The workload's topics, whether or not they exist yet.
     bool once_seen{false};      // It may also recreate a topic that was deleted.
+    bool others{false};         // It may create the further topics that a scripted client names.
 
     void allow(std::string_view name);
 };

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "model/base/record/external_records.h"
-#include "model/base/record/record_source.h"
 #include "model/base/record/stored_records.h"
 #include "model/base/record_bytes/batch_writer.h"
 #include "model/base/record_bytes/compression_model.h"
@@ -55,8 +54,7 @@ std::optional<std::uint64_t> RecordBatch::key(std::int32_t place) const
 {
     if (!shape || !shape->keyed())
         return std::nullopt;
-    if (auto const& source = shape->description().binding.source;
-        source && source->omits_key(record(place).number))
+    if (shape->has_mixed_keys() && shape->omits_key(record(place).number))
         return std::nullopt;
     if (shape->keys() == RecordShape::Keys::by_number)
         return shape->key_by_number(record(place).number);
@@ -82,7 +80,10 @@ std::string RecordBatch::key_text(std::int32_t place) const
     if (external())
         return external_records_of(*this).key_at(place).value_or("");
     auto const number = key(place);
-    return number ? shape->key_text(*number) : std::string{};
+    if (!number)
+        return {};
+    GivenRecord const* const given = shape->given_record(record(place).number);
+    return given != nullptr ? *given->key : shape->key_text(*number);
 }
 
 std::string RecordBatch::value_text(std::int32_t place) const

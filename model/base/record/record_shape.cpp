@@ -30,7 +30,24 @@ std::int32_t as_size(std::int64_t bytes)
     return static_cast<std::int32_t>(std::clamp<std::int64_t>(bytes, 0, value_bytes_max));
 }
 
+std::int32_t size_or_null(std::optional<std::string> const& bytes)
+{
+    return bytes ? as_size(std::ssize(*bytes)) : null_bytes;
+}
+
+std::uint32_t encoded_header_bytes(std::vector<RecordHeader> const& headers)
+{
+    std::uint32_t bytes = varint_bytes(std::ssize(headers));
+    for (auto const& [key, value] : headers)
+        bytes += field_bytes(as_size(std::ssize(key))) + field_bytes(size_or_null(value));
+    return bytes;
+}
+
 }  // namespace
+
+std::int32_t GivenRecord::key_bytes() const { return size_or_null(key); }
+std::int32_t GivenRecord::value_bytes() const { return size_or_null(value); }
+std::uint32_t GivenRecord::header_bytes() const { return encoded_header_bytes(headers); }
 
 RecordShape::RecordShape(Description description) : description_(std::move(description))
 {
@@ -52,7 +69,28 @@ RecordShape::RecordShape(Description description) : description_(std::move(descr
     headers_fixed_ = std::all_of(description_.headers.begin(), description_.headers.end(),
                                  [](Header const& h) { return !h.value || h.value->plain(); });
     headers_fixed_ = headers_fixed_ && !description_.binding.source;
-    header_bytes_ = text_header_bytes(0);
+    keys_vary_ = description_.binding.key.has_value();
+    if (description_.given.empty()) {
+        header_bytes_ = text_header_bytes(0);
+        return;
+    }
+    keys_vary_ = true;
+    fixed_ = headers_fixed_ = false;
+}
+
+GivenRecord const* RecordShape::given_record(std::uint64_t number) const
+{
+    auto const& all = description_.given;
+    auto const found = std::ranges::partition_point(
+        all, [&](sim::Ref<GivenRecord> const& record) { return record->number < number; });
+    return found == all.end() ? nullptr : found->get();
+}
+
+bool RecordShape::omits_key(std::uint64_t number) const
+{
+    if (GivenRecord const* const given = given_record(number))
+        return !given->key;
+    return description_.binding.source && description_.binding.source->omits_key(number);
 }
 
 // A record's size must follow from its number. The scenario's reader verifies that the encoded size
@@ -70,9 +108,11 @@ TextTemplate::Facts RecordShape::text_facts(Facts const& facts, std::string cons
     return {facts.number, key, description_.sender, facts.create_time_ms, sender_hash_, id};
 }
 
-std::int32_t RecordShape::template_key_bytes(std::uint64_t number) const
+std::int32_t RecordShape::varying_key_bytes(std::uint64_t number) const
 {
-    if (description_.binding.source && description_.binding.source->omits_key(number))
+    if (GivenRecord const* const given = given_record(number))
+        return given->key_bytes();
+    if (omits_key(number))
         return null_bytes;
     if (description_.binding.source)
         return static_cast<std::int32_t>(key_text(key_by_number(number)).size());
@@ -98,14 +138,10 @@ std::string RecordShape::key_placeholder(Facts const& facts) const
 
 std::uint32_t RecordShape::text_header_bytes(std::uint64_t number) const
 {
-    if (description_.binding.source) {
-        std::vector<RecordHeader> const all = headers(sizing_facts(number));
-        std::uint32_t bytes = varint_bytes(std::ssize(all));
-        for (auto const& [key, value] : all)
-            bytes += field_bytes(as_size(std::ssize(key))) +
-                     field_bytes(value ? as_size(std::ssize(*value)) : null_bytes);
-        return bytes;
-    }
+    if (GivenRecord const* const given = given_record(number))
+        return given->header_bytes();
+    if (description_.binding.source)
+        return encoded_header_bytes(headers(sizing_facts(number)));
     TextTemplate::Facts const facts = text_facts({number, {}, 0}, some_key_);
     std::uint32_t bytes = varint_bytes(static_cast<std::int64_t>(description_.headers.size()));
     for (Header const& header : description_.headers)
@@ -117,6 +153,8 @@ std::uint32_t RecordShape::text_header_bytes(std::uint64_t number) const
 
 std::vector<RecordHeader> RecordShape::headers(Facts const& facts) const
 {
+    if (GivenRecord const* const given = given_record(facts.number))
+        return given->headers;
     std::string const key = key_placeholder(facts);
     if (description_.binding.source)
         return description_.binding.source->headers(text_facts(facts, key));
@@ -150,6 +188,8 @@ std::string RecordShape::key_text(std::uint64_t key) const
 
 std::int32_t RecordShape::drawn_value_bytes(std::uint64_t number) const
 {
+    if (GivenRecord const* const given = given_record(number))
+        return given->value_bytes();
     auto const& listed = description_.listed_sizes;
     if (auto const entry = std::ranges::lower_bound(listed, std::pair{number, null_bytes});
         entry != listed.end() && entry->first == number)
@@ -176,6 +216,10 @@ void RecordShape::write_value(Facts const& facts, std::string& bytes) const
     std::int32_t const size = value_bytes(number);
     if (size <= 0)
         return;
+    if (GivenRecord const* const given = given_record(number)) {
+        bytes += *given->value;
+        return;
+    }
     if (description_.filling == Filling::text) {
         std::string const key = key_placeholder(facts);
         if (!description_.binding.source)

@@ -27,6 +27,19 @@ struct RecordHeader {
     bool operator==(RecordHeader const&) const = default;
 };
 
+// A record whose bytes a scripted producer's application has chosen.
+struct GivenRecord : sim::Shared {
+    std::uint64_t number{0};
+    std::uint64_t key_number{0};  // Equal for one producer's records with the same key.
+    std::optional<std::string> key;
+    std::optional<std::string> value;
+    std::vector<RecordHeader> headers;
+
+    std::int32_t key_bytes() const;
+    std::int32_t value_bytes() const;
+    std::uint32_t header_bytes() const;
+};
+
 class RecordShape final : public sim::Shared {
 public:
     enum class Keys : std::uint8_t {
@@ -67,6 +80,8 @@ public:
         // The records whose values have another size, by ascending number. A shape with such a
         // list belongs to one batch.
         std::vector<std::pair<std::uint64_t, std::int32_t>> listed_sizes{};
+        // All records of one batch, by ascending number. They replace the fields above.
+        std::vector<sim::Ref<GivenRecord>> given{};
     };
     // Of one record, as far as it is not told by its number.
     struct Facts {
@@ -84,14 +99,21 @@ public:
     // because a key's number is padded with zeros.
     std::int32_t key_bytes(std::uint64_t number) const
     {
-        return description_.binding.key ? template_key_bytes(number) : key_bytes_;
+        return keys_vary_ ? varying_key_bytes(number) : key_bytes_;
     }
+    // Some records of a keyed shape can lack a key.
+    bool has_mixed_keys() const
+    {
+        return description_.binding.source || !description_.given.empty();
+    }
+    bool omits_key(std::uint64_t number) const;
     // The number of the key of a record whose key is by_number.
     std::uint64_t key_by_number(std::uint64_t number) const
     {
         return number % description_.cardinality;
     }
-    std::string key_text(std::uint64_t key) const;
+    GivenRecord const* given_record(std::uint64_t number) const;  // Null without `given`.
+    std::string key_text(std::uint64_t key) const;                // Not of a given record.
     // null_bytes: a tombstone.
     std::int32_t value_bytes(std::uint64_t number) const
     {
@@ -107,7 +129,7 @@ public:
     }
 
 private:
-    std::int32_t template_key_bytes(std::uint64_t number) const;
+    std::int32_t varying_key_bytes(std::uint64_t number) const;
     std::string padded_key_number(std::uint64_t key) const;
     std::string key_placeholder(Facts const& facts) const;  // The text of {key}.
     std::int32_t drawn_value_bytes(std::uint64_t number) const;
@@ -119,6 +141,7 @@ private:
     std::uint64_t sender_hash_{0};
     std::int32_t key_bytes_{null_bytes};
     std::uint8_t key_digits_{0};
+    bool keys_vary_{false};  // In size.
     bool fixed_{true};  // Every value has the same size.
     std::int32_t fixed_bytes_{0};
     bool headers_fixed_{true};

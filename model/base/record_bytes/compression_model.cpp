@@ -93,7 +93,8 @@ Compressible compressible(RecordShape const* shape, std::uint64_t raw_bytes,
     is.value_bytes = value_bytes;
     is.records = static_cast<std::uint64_t>(records);
     // No codec is certain to shrink an arbitrary template, so its records count as random bytes.
-    if (shape != nullptr && !shape->description().binding.has_template()) {
+    if (shape != nullptr && !shape->description().binding.has_template() &&
+        shape->description().given.empty()) {
         constexpr std::uint64_t colon_number_space = 22;
         is.name_bytes = shape->description().sender.size() + colon_number_space;
         is.filling = shape->description().filling;

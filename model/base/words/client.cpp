@@ -12,4 +12,11 @@ sim::Note words_of(StartsOver const& event, sim::Who const& /*node_names*/)
             "; reconnects to the bootstrap servers"};
 }
 
+sim::Note words_of(CallEnded const& event, sim::Who const& /*node_names*/)
+{
+    return {std::string(event.method) + (event.exception.empty()
+                                             ? " succeeds"
+                                             : " fails with " + std::string(event.exception))};
+}
+
 }  // namespace odradek::kafka::words

@@ -6,5 +6,6 @@ sources += files(
   'positions.cpp',
   'read_replicas.cpp',
   'reader.cpp',
+  'reader_calls.cpp',
   'reader_group.cpp',
 )

@@ -212,12 +212,10 @@ bool Positions::await_reset(ReaderTurn const& context, AssignedPartition& partit
         ++context.statistics.errors;
         context.out.note(words::ResetForbidden{context.named(partition.id), reason});
         using words::ResetReason;
-        context.out.observe(
-            ClientError{context.client, "poll",
-                        reason == ResetReason::out_of_range    ? "OffsetOutOfRangeException"
-                        : reason == ResetReason::log_truncated ? "LogTruncationException"
-                                                               : "NoOffsetForPartitionException",
-                        true});
+        exception_ = reason == ResetReason::out_of_range    ? "OffsetOutOfRangeException"
+                     : reason == ResetReason::log_truncated ? "LogTruncationException"
+                                                            : "NoOffsetForPartitionException";
+        context.out.observe(ClientError{context.client, "poll", std::string(exception_), true});
         return false;
     }
     partition.await_reset(reset_timestamp(context), reason);

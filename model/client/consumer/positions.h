@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string_view>
 #include <vector>
 
 #include "model/client/consumer/reader_turn.h"
@@ -75,6 +76,7 @@ public:
     // Starts a reset by auto.offset.reset. Returns false if that is `none`, so poll() throws.
     [[nodiscard]] bool await_reset(ReaderTurn const& context, AssignedPartition& partition,
                                    words::ResetReason reason);
+    std::string_view exception() const { return exception_; }  // The one that poll() throws then.
     // Resets the partitions that still have no position.
     [[nodiscard]] bool reset_missing(ReaderTurn const& context);
 
@@ -96,6 +98,7 @@ private:
 
     bool validates_;
     bool paused_{false};
+    std::string_view exception_;
     std::vector<AssignedPartition> partitions_;
     std::uint64_t changes_{1};
     // A value that every poll() needs, cached until changes() increases.

@@ -75,6 +75,11 @@ void Reader::on_start(Env const& env, Out& out)
     wake_armed_ = Instant::never();
     stage_ = Stage::polling;
     call_ = {};
+    if (script_) {
+        script_ = ScriptState{};
+        close_until_ = Instant::never();
+        leave_poll();
+    }
     if (group_) {
         Group group(*this, env, out);
         group_->start(group.call());
@@ -129,7 +134,7 @@ struct Reader::Answers {
     void answered(asked::EpochEnds const& asked, OffsetsForLeaderEpochResponse const& answer) const
     {
         if (!reader.stopped() && !at.positions.on_epochs(at, asked, answer))
-            reader.stop(at.env, words::StopReason::throws, at.out);
+            reader.throw_from_poll(at.env, at.out);
     }
     void lost(asked::EpochEnds const& asked, Error) const
     {
@@ -210,7 +215,7 @@ void Reader::on_unparked(Env const& env, Peer peer, sim::ParkedRound const& roun
 // A fetch stays parked only while the application would follow an empty response with a new fetch.
 void Reader::unpark_changed_fetches(Env const& env, Out& out)
 {
-    bool const is_polling = stage_ == Stage::polling && !call_.waits &&
+    bool const is_polling = stage_ == Stage::polling && !call_.waits && !is_in_listener() &&
                             (group_ ? !group_->holds_poll(Group(*this, env, out).call(), false)
                                     : env.now >= busy_until_);
     fetcher_.unpark_changed(turn(env, out), is_polling);
@@ -264,10 +269,13 @@ void Reader::run(Env const& env, Out& out)
     bool has_asked = false;  // For all there is to ask, by the last poll().
     while (env.now >= busy_until_ && !has_asked) {
         std::uint64_t const read = statistics_.records;
-        FetchRequestManager::Polled const polled = fetcher_.poll(at, nullptr, false);
+        FetchRequestManager::Polled const polled =
+            fetcher_.poll(at, script_ ? &work_.given() : nullptr, script_.has_value());
         if (polled == FetchRequestManager::Polled::throws)
-            return stop(env, words::StopReason::throws, out);
-        if (polled == FetchRequestManager::Polled::nothing)
+            throw_from_poll(env, out);
+        else if (polled == FetchRequestManager::Polled::records && script_)
+            leave_poll();
+        if (polled != FetchRequestManager::Polled::records || script_)
             break;
         has_asked = !fetcher_.has_buffered();
         busy_until_ = env.now;
@@ -277,12 +285,15 @@ void Reader::run(Env const& env, Out& out)
     }
     // Without records a poll() is waiting, and while the application is busy nothing is asked for
     // that the last poll() has not asked for already.
-    if (env.now >= busy_until_ && !positions_.all_known()) {
+    if (!stopped() && (env.now >= busy_until_ || needs_positions()) && !positions_.all_known()) {
         positions_.send_epochs(at);
-        if (!positions_.reset_missing(at))
-            return stop(env, words::StopReason::throws, out);
-        positions_.send_list_offsets(at);
+        if (positions_.reset_missing(at))
+            positions_.send_list_offsets(at);
+        else
+            throw_from_poll(env, out);
     }
+    if (stopped())
+        return;
     if (env.now >= busy_until_ && !has_asked)
         fetcher_.send_fetches(at);
     update_metadata(env, out);
@@ -428,7 +439,7 @@ void Reader::arm_wake(Env const& env, Out& out)
         next = std::min(next, work_.next_done());
     if (busy_until_ > env.now) {
         next = std::min(next, busy_until_);
-        if (config_.is_librdkafka)
+        if (config_.is_librdkafka || needs_positions())
             next = std::min(next, positions_.next_retry(env.now));
     } else {
         next = std::min(next, positions_.next_retry(env.now));

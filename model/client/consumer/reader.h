@@ -12,6 +12,8 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "model/base/config/client_config.h"
@@ -59,6 +61,41 @@ public:
     // It counts for nothing: seek() to what is committed, and poll() from there.
     void rewind(Env const& env, Out& out);
     void close(Env const& env, words::StopReason why, Out& out);
+
+    // -- For a scripted application (client/scripted/), which makes every call: reader_calls.cpp.
+    void serve_script();
+    void use_topic(Env const& env, std::string const& topic, Out& out);
+    void subscribe(Env const& env, std::vector<std::string> topics, Out& out);
+    // resume_work() must follow these three.
+    void assign(Env const& env, std::vector<TopicPartition> partitions, Out& out);
+    void seek(Env const& env, TopicPartition partition, SeekTo to, Out& out);
+    void set_paused(TopicPartition id, bool paused) { positions_.change(id)->paused = paused; }
+    void resume_work(Env const& env, Out& out) { run(env, out); }
+    void begin_poll(Env const& env, Duration timeout, Out& out);
+    bool is_in_poll() const { return stage_ == Stage::polling; }
+    // Returns the records, or nothing if the call has entered the listener instead.
+    std::optional<std::vector<GivenOut>> end_poll(Env const& env, Out& out);
+    // The exception that has ended poll() or position(); empty if there is none.
+    std::string_view take_exception() { return std::exchange(script_->exception, {}); }
+    // Whether it determines the missing positions outside poll() too.
+    void find_positions(Env const& env, bool is_needed, Out& out);
+    // The default offsets are the positions. commits() then has the result of these two.
+    void commit(Env const& env, std::optional<std::vector<OffsetCommitPartition>> offsets,
+                std::optional<std::uint64_t> asynchronous_call, Out& out);
+    void look_up_committed(Env const& env, std::vector<TopicPartition> partitions, Out& out);
+    CommitRequestManager& commits() { return group_->commits(); }
+    bool is_closing() const { return stage_ >= Stage::closing; }
+    bool has_failed() const { return group_ && group_->failed(); }
+    struct ListenerCall {
+        RebalanceCallback callback{};
+        std::vector<TopicPartition> partitions;
+
+        bool operator==(ListenerCall const&) const = default;
+    };
+    void set_listener(bool has_listener) { script_->has_listener = has_listener; }
+    bool is_in_listener() const { return script_ && script_->listener; }
+    ListenerCall const& listener() const { return *script_->listener; }
+    void end_listener(Env const& env, bool throws, Out& out);
 
     // -- What its application does besides
     // So long it works on each poll from here on, or on each record.
@@ -111,6 +148,15 @@ private:
         Instant from;
         Instant until;
     };
+    // The state of a scripted application's calls.
+    struct ScriptState {
+        bool has_listener{false};
+        std::optional<ListenerCall> listener;   // It is running.
+        std::optional<ListenerCall> announced;  // It has returned, but the partitions remain.
+        bool needs_positions{false};
+        std::vector<TopicPartition> lookup;  // The argument of committed().
+        std::string_view exception;
+    };
     class Group;
     friend class Group;
     struct Answers;
@@ -131,6 +177,12 @@ private:
     void finish(Out& out);
     void arm_wake(Env const& env, Out& out);
     void wake_at(Env const& env, Instant when, Out& out);
+    // -- reader_calls.cpp
+    void leave_poll();
+    void throw_from_poll(Env const& env, Out& out);
+    bool needs_positions() const { return script_ && script_->needs_positions; }
+    void fetch_offsets_for_script(ConsumerCoordinator::Call const& at);
+    bool notify(RebalanceCallback callback, std::vector<TopicPartition> const& partitions);
     // -- reader_group.cpp: what is different in a group
     void poll_group(Env const& env, Out& out);
     bool call_waits(ConsumerCoordinator::Call const& at);
@@ -165,6 +217,7 @@ private:
     std::uint64_t metadata_seen_{0};
     Stage stage_{Stage::polling};
     bool served_{false};  // Its application is elsewhere.
+    std::optional<ScriptState> script_;
     bool exits_{false};   // The process, once the consumer is closed.
     bool restarts_{false};  // The application, once the consumer is closed.
     words::StopReason stop_reason_{};

@@ -80,7 +80,7 @@ void Reader::poll_group(Env const& env, Out& out)
     }
     update_metadata(env, out);
     go_on(at);
-    while (stage_ == Stage::polling) {
+    while (stage_ == Stage::polling && !is_in_listener()) {
         // Its work may have ended just now, and there may always be more.
         if ((env.now >= active_.until || exits_) && !work_.handed_over()) {
             begin_close(at, exits_ ? words::StopReason::asked : words::StopReason::time_over);
@@ -92,6 +92,10 @@ void Reader::poll_group(Env const& env, Out& out)
             group_->poll(at);
         if (group_->failed())
             return stop(env, words::StopReason::no_member, out);
+        if (script_ && !script_->exception.empty() && !is_in_listener())
+            leave_poll();
+        if (stage_ != Stage::polling || is_in_listener())
+            break;
         if (std::vector<TopicPartition> const unknown = positions_.initializing(); !unknown.empty())
             group_->fetch_committed(at, unknown);
         if (call_waits(at))
@@ -101,7 +105,9 @@ void Reader::poll_group(Env const& env, Out& out)
             fetcher_.poll(turn, &work_.given(), served_ || work_.per_record());
         if (polled != FetchRequestManager::Polled::records) {
             if (polled == FetchRequestManager::Polled::throws)
-                stop(env, words::StopReason::throws, out);
+                throw_from_poll(env, out);
+            if (script_ && !is_in_poll())
+                break;  // end_poll() returns the records that came before the error.
             // Behind markers, and where compaction has left nothing, there was nothing to do.
             work_.tell_done(work_.given(), out);
             work_.given().clear();
@@ -115,15 +121,18 @@ void Reader::poll_group(Env const& env, Out& out)
     if (stage_ != Stage::polling && call_.waits)
         call_ = {};
     // librdkafka's own threads also fetch while the application is busy.
-    if (config_.is_librdkafka ? stage_ != Stage::closing
-                              : stage_ == Stage::polling && !call_.waits) {
-        if (!positions_.all_known()) {
-            positions_.send_epochs(turn);
-            positions_.send_list_offsets(turn);
-        }
-        fetcher_.send_fetches(turn);
+    bool const is_polling = stage_ == Stage::polling && !is_in_listener();
+    bool const fetches =
+        config_.is_librdkafka ? stage_ != Stage::closing : is_polling && !call_.waits;
+    if (script_)
+        fetch_offsets_for_script(at);
+    if ((fetches || needs_positions()) && !positions_.all_known()) {
+        positions_.send_epochs(turn);
+        positions_.send_list_offsets(turn);
     }
-    group_->set_polling(env, stage_ == Stage::polling);
+    if (fetches)
+        fetcher_.send_fetches(turn);
+    group_->set_polling(env, is_polling);
     group_->beat(at);
     if (group_->failed())
         return stop(env, words::StopReason::no_member, out);
@@ -137,6 +146,8 @@ void Reader::after_poll(ConsumerCoordinator::Call const& at)
     group_->set_polling(at.env, false);
     call_.ends = Instant::never();
     work_.begin(at.env.now);
+    if (script_)
+        return leave_poll();
     if (workload_.group->pattern == GroupSpec::Pattern::at_most_once) {
         stage_ = Stage::committing_first;
         busy_until_ = at.env.now;
@@ -212,7 +223,8 @@ void Reader::go_on(ConsumerCoordinator::Call const& at)
         stage_ = Stage::polling;
     }
     finish_handed(at);
-    if (stage_ == Stage::closing && (group_->close(at) || env.now >= close_until_))
+    if (stage_ == Stage::closing && !is_in_listener() &&
+        (group_->close(at) || env.now >= close_until_))
         stop(env, stop_reason_, at.out);
 }
 
@@ -304,6 +316,8 @@ void Reader::rewind(Env const& env, Out& out)
 void Reader::close(Env const& env, words::StopReason why, Out& out)
 {
     drop_work();
+    if (!stopped() && !group_)
+        return stop(env, why, out);
     if (!stopped() && stage_ != Stage::closing) {
         Group group(*this, env, out);
         begin_close(group.call(), why);

@@ -19,6 +19,8 @@ public:
         at_.positions.assign(at_.env.now, partitions);
         reader_.fetcher_.drop_lost(at_.positions);
         reader_.work_.keep_only(at_.positions);
+        if (reader_.script_)
+            reader_.script_->announced.reset();
     }
     void stop_fetching(std::vector<TopicPartition> const& partitions) override
     {
@@ -49,7 +51,7 @@ public:
             return;
         if (committed.offset == no_offset) {
             if (!at_.positions.await_reset(at_, *mine, words::ResetReason::nothing_committed))
-                reader_.stop(at_.env, words::StopReason::throws, at_.out);
+                reader_.throw_from_poll(at_.env, at_.out);
             return;
         }
         at_.positions.go_on_at(at_, *mine, committed.offset, committed.leader_epoch);
@@ -58,6 +60,15 @@ public:
             words::PositionCommitted{at_.named(committed.partition), committed.offset, group});
         at_.out.observe(
             PositionFromCommitted{at_.client, group, committed.partition, committed.offset});
+    }
+    bool notify(RebalanceCallback callback, std::vector<TopicPartition> const& partitions) override
+    {
+        return reader_.notify(callback, partitions);
+    }
+    bool is_in_listener() const override { return reader_.is_in_listener(); }
+    bool has_announced_revocation() const override
+    {
+        return reader_.script_ && reader_.script_->announced;
     }
 
 private:

@@ -29,6 +29,9 @@ void AbstractCoordinator::on_poll(GroupTurn const& context)
     context.coordinator.look_up(context);
     if (pending_assignment_)
         complete_join(context);
+    if (context.consumer.is_in_listener())
+        return;
+    on_subscription_change(context);  // It can have changed during the join.
     // The leader starts a rebalance when partition metadata changes.
     if (is_leader_ && stable() && leader_.partitions_have_changed(context))
         request_rejoin(context, Reason::metadata_changed);
@@ -234,7 +237,7 @@ void AbstractCoordinator::leave(GroupTurn const& context)
 {
     bool const member = in_group();
     if (!assigned_.empty())
-        revoke_or_lose(context, assigned_, member && !is_joining() && !rejoin_needed_);
+        revoke_or_lose(context, assigned_, revokes_on_close());
     set_assigned(context, {});
     if (member)
         leave_group(context, Reason::closed);

@@ -65,6 +65,10 @@ private:
     void on_subscription_change(GroupTurn const& context) override;
     void leave(GroupTurn const& context) override;
     bool commits_on_close() const override { return in_group(); }
+    bool revokes_on_close() const override
+    {
+        return in_group() && !is_joining() && !rejoin_needed_;
+    }
     bool is_joining() const
     {
         return state_ == State::preparing_rebalance || state_ == State::completing_rebalance;
@@ -78,7 +82,7 @@ private:
 
     // -- abstract_coordinator_joins.cpp: rebalancing
     bool prepare_join(GroupTurn const& context);
-    void revoke_unsubscribed(GroupTurn const& context);
+    bool revoke_unsubscribed(GroupTurn const& context);
     bool has_fresh_metadata(GroupTurn const& context);
     void send_join(GroupTurn const& context);
     void send_sync(GroupTurn const& context, JoinGroupResponse const& response);

@@ -65,15 +65,19 @@ bool AbstractCoordinator::has_fresh_metadata(GroupTurn const& context)
 bool AbstractCoordinator::prepare_join(GroupTurn const& context)
 {
     bool const cooperative = all_cooperative(context.config);
-    if (context.config.enable_auto_commit && in_group()) {
+    if (context.config.enable_auto_commit && in_group() &&
+        !context.consumer.has_announced_revocation()) {
         if (!cooperative && context.plan.switches[rule::revoked_not_fetched])
             context.consumer.stop_fetching(assigned_);
         if (!context.commits.commit_before_join(context))
             return false;
     }
     if (in_group() && cooperative) {
-        revoke_unsubscribed(context);
+        if (!revoke_unsubscribed(context))
+            return false;
     } else if (bool const has_partitions = !assigned_.empty(); has_partitions || in_group()) {
+        if (!announce(context, assigned_, in_group()))
+            return false;
         if (has_partitions)
             revoke_or_lose(context, assigned_, in_group());
         set_assigned(context, {});
@@ -83,7 +87,7 @@ bool AbstractCoordinator::prepare_join(GroupTurn const& context)
 }
 
 // A cooperative member revokes only the partitions of topics that it no longer subscribes to.
-void AbstractCoordinator::revoke_unsubscribed(GroupTurn const& context)
+bool AbstractCoordinator::revoke_unsubscribed(GroupTurn const& context)
 {
     std::vector<TopicPartition> unsubscribed;
     std::vector<TopicPartition> retained;
@@ -94,9 +98,12 @@ void AbstractCoordinator::revoke_unsubscribed(GroupTurn const& context)
         (wanted ? retained : unsubscribed).push_back(partition);
     }
     if (unsubscribed.empty())
-        return;
+        return true;
+    if (!announce(context, unsubscribed, true))
+        return false;
     revoke_or_lose(context, unsubscribed, true);
     set_assigned(context, std::move(retained));
+    return true;
 }
 
 std::vector<GroupProtocol> AbstractCoordinator::protocols(ConsumerConfig const& config) const
@@ -264,6 +271,7 @@ void AbstractCoordinator::complete_join(GroupTurn const& context)
     // were consumed since the commit before the join.
     std::vector<TopicPartition> const revoked = without(assigned_, *pending_assignment_);
     if (context.config.enable_auto_commit && !revoked.empty() &&
+        !context.consumer.has_announced_revocation() &&
         (context.config.is_librdkafka ||
          fixed_or_hit(proposed_fix(context.plan.switches[rule::revoked_is_committed]),
                       "revoked-is-committed", {.group = context.plan.group}))) {
@@ -271,6 +279,8 @@ void AbstractCoordinator::complete_join(GroupTurn const& context)
         if (!context.commits.commit_before_join(context))
             return;
     }
+    if (!announce(context, revoked, true))
+        return;
     std::vector<TopicPartition> const assignment = std::move(*pending_assignment_);
     pending_assignment_.reset();
     joined_as_ = {context.plan.group, identity_.generation, identity_.member,
@@ -295,6 +305,7 @@ void AbstractCoordinator::complete_join(GroupTurn const& context)
     context.out.observe(PartitionsAssigned{context.plan.client, context.plan.group,
                                            identity_.generation, identity_.member, added, assigned_,
                                            context.plan.at_most_once});
+    context.consumer.notify(RebalanceCallback::assigned, added);
 }
 
 }  // namespace odradek::kafka

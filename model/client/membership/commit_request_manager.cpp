@@ -124,6 +124,7 @@ void CommitRequestManager::commit_sync(GroupTurn const& context,
 
 void CommitRequestManager::go_on_with_sync(GroupTurn const& context)
 {
+    send_queued_commits(context);
     if (sync_at() > context.env.now)
         return;
     if (context.env.now >= sync_.deadline) {
@@ -131,6 +132,7 @@ void CommitRequestManager::go_on_with_sync(GroupTurn const& context)
         context.out.observe(ClientError{context.plan.client, "commit", "TimeoutException"});
         ++context.statistics.commits_failed;
         sync_.state = Sync::failed;
+        sync_.error = Error::request_timed_out;
         return;
     }
     if (!context.coordinator.known())
@@ -144,23 +146,25 @@ void CommitRequestManager::go_on_with_sync(GroupTurn const& context)
 }
 
 void CommitRequestManager::commit_async(GroupTurn const& context,
-                                        std::vector<OffsetCommitPartition> offsets)
+                                        std::vector<OffsetCommitPartition> offsets,
+                                        std::optional<std::uint64_t> call)
 {
-    if (offsets.empty())
-        return;
-    Commit commit{.offsets = std::move(offsets)};
-    if (context.coordinator.known() || context.member.closing()) {
-        if (!send(context, commit))
-            commit_failed(context, commit, Error::network_exception);
+    if (offsets.empty()) {
+        if (call)
+            results_.emplace_back(*call, Error::none);
         return;
     }
-    // Sent when the coordinator is found, and never retried, so that commits stay in order.
-    queued_commits_.push_back(std::move(commit));
-    context.coordinator.look_up(context);
+    // It is never retried, so that commits stay in order.
+    queued_commits_.push_back({.offsets = std::move(offsets), .call = call});
+    if (!context.coordinator.known() && !context.member.closing())
+        context.coordinator.look_up(context);
+    send_queued_commits(context);
 }
 
 void CommitRequestManager::send_queued_commits(GroupTurn const& context)
 {
+    if (queued_commits_.empty() || !context.coordinator.ready(context))
+        return;
     for (Commit const& commit : std::exchange(queued_commits_, {}))
         if (!send(context, commit))
             commit_failed(context, commit, Error::network_exception);
@@ -278,6 +282,8 @@ void CommitRequestManager::on_commit(GroupTurn const& context, Commit const& com
     }
     if (commit.synchronous)
         sync_.state = Sync::done;
+    if (commit.call)
+        results_.emplace_back(*commit.call, Error::none);
     OffsetsAcknowledged acknowledged{
         context.plan.client, context.plan.group, commit.sent.generation, {}, commit.automatic};
     for (OffsetCommitPartition const& entry : commit.offsets)
@@ -325,6 +331,7 @@ void CommitRequestManager::commit_failed(GroupTurn const& context, Commit const&
             return;
         }
         sync_.state = Sync::failed;
+        sync_.error = error;
     }
     constexpr int librdkafka_retries = 2;  // RD_KAFKA_REQUEST_DEFAULT_RETRIES
     if (context.config.is_librdkafka && commit.automatic && !commit.before_join && should_retry &&
@@ -337,6 +344,8 @@ void CommitRequestManager::commit_failed(GroupTurn const& context, Commit const&
     }
     ++context.statistics.commits_failed;
     context.out.observe(ClientError{context.plan.client, "commit", to_string(error)});
+    if (commit.call)
+        results_.emplace_back(*commit.call, error);
     if (commit.before_join) {
         before_join_.in_flight = false;
         if (should_retry)
@@ -354,7 +363,7 @@ void CommitRequestManager::commit_failed(GroupTurn const& context, Commit const&
 
 // -- Fetching committed offsets -----------------------------------------------------------------
 bool CommitRequestManager::fetch(GroupTurn const& context,
-                                 std::vector<TopicPartition> const& partitions)
+                                 std::vector<TopicPartition> const& partitions, bool is_lookup)
 {
     if (fetch_.in_flight || context.env.now < fetch_.at || awaits_background_commit(context))
         return false;
@@ -371,7 +380,7 @@ bool CommitRequestManager::fetch(GroupTurn const& context,
     context.member.add_member_identity(message);
     fetch_.in_flight = true;
     context.coordinator.send(context, std::move(message),
-                             asked::OffsetFetch{partitions, context.member.identity()});
+                             asked::OffsetFetch{partitions, context.member.identity(), is_lookup});
     return true;
 }
 
@@ -399,7 +408,7 @@ void CommitRequestManager::on_fetched(GroupTurn const& context, asked::OffsetFet
         if (std::binary_search(assigned.begin(), assigned.end(), entry.partition))
             context.consumer.on_committed(entry);
     };
-    if (response.error == Error::stale_member_epoch &&
+    if (response.error == Error::stale_member_epoch && !pending.is_lookup &&
         !context.plan.switches[rule::refused_offsets_asked_again]) {
         // The client mistakes the error for an absence of committed offsets.
         for (TopicPartition const partition : pending.partitions)
@@ -422,6 +431,10 @@ void CommitRequestManager::on_fetched(GroupTurn const& context, asked::OffsetFet
         return back_off();
     }
     fetch_.failures = 0;
+    if (pending.is_lookup) {
+        lookup_ = response.partitions;
+        return;
+    }
     for (FetchedOffset const& entry : response.partitions)
         apply_offset(entry);
 }

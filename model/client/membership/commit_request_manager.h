@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "model/client/membership/coordinator_requests.h"
@@ -31,13 +32,18 @@ public:
     // commitSync(). sync() reports its state until take_sync() is called.
     void commit_sync(GroupTurn const& context, std::vector<OffsetCommitPartition> offsets);
     Sync sync() const { return sync_.state; }
+    Error sync_error() const { return sync_.error; }  // If it has failed.
     void take_sync() { sync_.state = Sync::none; }
     // The retry loop of commitSync(). Only the application thread retries it.
     void go_on_with_sync(GroupTurn const& context);
     // The time of the next retry.
     Instant sync_at() const { return sync_.state == Sync::under_way ? sync_.at : Instant::never(); }
-    void commit_async(GroupTurn const& context, std::vector<OffsetCommitPartition> offsets);
-    // These send or fail the queued asynchronous commits when the coordinator lookup ends.
+    // With `call`, take_results() later has the outcome.
+    void commit_async(GroupTurn const& context, std::vector<OffsetCommitPartition> offsets,
+                      std::optional<std::uint64_t> call);
+    using AsyncResults = std::vector<std::pair<std::uint64_t, Error>>;
+    AsyncResults take_results() { return std::exchange(results_, {}); }
+    // Asynchronous commits are queued until the coordinator is connected, or found unreachable.
     void send_queued_commits(GroupTurn const& context);
     void fail_queued_commits(GroupTurn const& context);
 
@@ -54,7 +60,11 @@ public:
     // -- Fetching committed offsets
     // Passes each result to ConsumerInGroup::on_committed. Returns false if the request cannot be
     // sent yet, for example because one is in flight or the coordinator is unavailable.
-    bool fetch(GroupTurn const& context, std::vector<TopicPartition> const& partitions);
+    // With `is_lookup`, the results go to take_lookup() instead.
+    bool fetch(GroupTurn const& context, std::vector<TopicPartition> const& partitions,
+               bool is_lookup);
+    bool has_lookup() const { return lookup_.has_value(); }
+    std::optional<std::vector<FetchedOffset>> take_lookup() { return std::exchange(lookup_, {}); }
 
     // Adds the times at which poll() must wake up.
     void consider(NextOf& next) const;
@@ -80,6 +90,7 @@ private:
         Instant deadline;
         Instant at{Instant::never()};  // The time of the next retry.
         int failures{0};
+        Error error{Error::none};
     };
     struct BeforeJoin {
         bool in_flight{false};
@@ -103,6 +114,8 @@ private:
     Synchronous sync_;
     BeforeJoin before_join_;
     Fetch fetch_;
+    AsyncResults results_;
+    std::optional<std::vector<FetchedOffset>> lookup_;
 };
 
 }  // namespace odradek::kafka

@@ -9,8 +9,16 @@ ConsumerCoordinator::ConsumerCoordinator(ConsumerConfig config, GroupPlan plan)
 {
     if (plan_.manual_share)
         member_.emplace<ManualAssignment>();
-    else if (config_.consumer_protocol)
+    else
+        choose_protocol();
+}
+
+void ConsumerCoordinator::choose_protocol()
+{
+    if (config_.consumer_protocol)
         member_.emplace<ConsumerMembershipManager>();
+    else
+        member_.emplace<AbstractCoordinator>();
 }
 
 void ConsumerCoordinator::start(Call const& call)
@@ -48,15 +56,32 @@ void ConsumerCoordinator::commit_sync(Call const& call, std::vector<OffsetCommit
     commits_.commit_sync(turn(call), std::move(offsets));
 }
 
-void ConsumerCoordinator::commit_async(Call const& call, std::vector<OffsetCommitPartition> offsets)
+void ConsumerCoordinator::commit_async(Call const& call, std::vector<OffsetCommitPartition> offsets,
+                                       std::optional<std::uint64_t> scripted_call)
 {
-    commits_.commit_async(turn(call), std::move(offsets));
+    commits_.commit_async(turn(call), std::move(offsets), scripted_call);
 }
 
 bool ConsumerCoordinator::fetch_committed(Call const& call,
-                                          std::vector<TopicPartition> const& partitions)
+                                          std::vector<TopicPartition> const& partitions,
+                                          bool is_lookup)
 {
-    return commits_.fetch(turn(call), partitions);
+    return commits_.fetch(turn(call), partitions, is_lookup);
+}
+
+void ConsumerCoordinator::subscribe(Call const& call, std::vector<std::string> topics)
+{
+    if (std::holds_alternative<ManualAssignment>(member_)) {
+        choose_protocol();
+        member().start(turn(call));
+    }
+    member().subscribe(turn(call), std::move(topics));
+}
+
+void ConsumerCoordinator::assign(Call const& call, std::vector<TopicPartition> partitions)
+{
+    commits_.maybe_auto_commit(turn(call));
+    std::get<ManualAssignment>(member_).assign(turn(call), std::move(partitions));
 }
 
 Instant ConsumerCoordinator::wake_at(Instant now) const

@@ -49,8 +49,14 @@ public:
     void commit_sync(Call const& call, std::vector<OffsetCommitPartition> offsets);
     CommitRequestManager::Sync sync_commit() const { return commits_.sync(); }
     void take_sync_commit() { commits_.take_sync(); }
-    void commit_async(Call const& call, std::vector<OffsetCommitPartition> offsets);
-    bool fetch_committed(Call const& call, std::vector<TopicPartition> const& partitions);
+    void commit_async(Call const& call, std::vector<OffsetCommitPartition> offsets,
+                      std::optional<std::uint64_t> scripted_call = {});
+    bool fetch_committed(Call const& call, std::vector<TopicPartition> const& partitions,
+                         bool is_lookup = false);
+    // A scripted consumer starts with an empty manual assignment, and then calls one of these.
+    void subscribe(Call const& call, std::vector<std::string> topics);
+    void assign(Call const& call, std::vector<TopicPartition> partitions);
+    CommitRequestManager& commits() { return commits_; }
     bool close(Call const& call) { return member().close(turn(call)); }
     std::optional<Error> const& failed() const { return member().failed(); }
 
@@ -91,6 +97,7 @@ public:
     CoordinatorRequestManager const& link() const { return coordinator_; }
 
 private:
+    void choose_protocol();
     GroupMembership& member();
     GroupMembership const& member() const
     {

@@ -82,13 +82,29 @@ void ConsumerMembershipManager::on_poll(GroupTurn const& context)
     if (membership_.is(MembershipState::unsubscribed))
         join_group(context, Reason::subscribes);
     begin_reconciliation(context, true);
-    for (Callback const& callback : std::exchange(callbacks_, {}))
-        invoke_callback(context, callback);
+    invoke_callbacks(context);
+    if (context.consumer.is_in_listener())
+        return report_state_change(context);
     if (fatal_)
         fail(*fatal_);
     else if (membership_.is(MembershipState::stale) && assigned_.empty())
         join_group(context, Reason::polls_again);
     report_state_change(context);
+}
+
+// The callbacks that these queue wait for the next round.
+void ConsumerMembershipManager::invoke_callbacks(GroupTurn const& context)
+{
+    for (std::size_t due = callbacks_.size(); due > 0 && !context.consumer.is_in_listener();
+         --due) {
+        Callback const callback = callbacks_.front();
+        bool const is_revoked = callback.kind == Callback::Kind::revoked;
+        if (callback.kind != Callback::Kind::assigned &&
+            !announce(context, is_revoked ? callback.partitions : assigned_, is_revoked))
+            return;
+        callbacks_.erase(callbacks_.begin());
+        invoke_callback(context, callback);
+    }
 }
 
 void ConsumerMembershipManager::invoke_callback(GroupTurn const& context, Callback const& callback)
@@ -111,6 +127,8 @@ void ConsumerMembershipManager::invoke_callback(GroupTurn const& context, Callba
         context.out.observe(PartitionsAssigned{
             context.plan.client, context.plan.group, identity_.generation, identity_.member,
             callback.partitions, assigned_, context.plan.at_most_once});
+        // Unlike Kafka: the acknowledgement does not wait for the listener.
+        context.consumer.notify(RebalanceCallback::assigned, callback.partitions);
         if (reconciliation_.aborted(membership_))
             return;
         reconciliation_.step = ReconciliationStep::none;

@@ -47,7 +47,7 @@ public:
 private:
     // A rebalance callback that runs in the next poll().
     struct Callback {
-        enum class Kind : std::uint8_t { revoked, assigned, lost };
+        using Kind = RebalanceCallback;
         Kind kind{Kind::revoked};
         std::vector<TopicPartition> partitions{};
     };
@@ -60,6 +60,7 @@ private:
         resubscribed_ = resubscribed_ || !topics_.empty();
     }
     void leave(GroupTurn const& context) override;
+    void invoke_callbacks(GroupTurn const& context);
     void invoke_callback(GroupTurn const& context, Callback const& callback);
     void signal_lost(GroupTurn const& context);
     void release_assignment(GroupTurn const& context);

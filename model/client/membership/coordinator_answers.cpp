@@ -117,6 +117,7 @@ void CoordinatorRequestManager::mark_unknown(GroupTurn const& context,
     // disconnectAsync
     if (network_.open(node) && network_.in_flight(node) != 0)
         on_disconnected(context, network_.disconnect(context.env, node, context.out));
+    context.commits.fail_queued_commits(context);
 }
 
 }  // namespace odradek::kafka

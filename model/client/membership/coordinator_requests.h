@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -65,11 +66,13 @@ struct OffsetCommit {
     MemberIdentity sent{};
     std::int64_t number{0};  // In the order of the first attempts; 0 until then.
     int retries{0};
+    std::optional<std::uint64_t> call{};  // A scripted application waits for the result.
 };
 struct OffsetFetch {
     using Request = OffsetFetchRequest;
     std::vector<TopicPartition> partitions;
     MemberIdentity sent;
+    bool is_lookup{false};  // For committed(), not for the positions.
 };
 
 }  // namespace asked

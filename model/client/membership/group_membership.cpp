@@ -17,6 +17,12 @@ void GroupMembership::start(GroupTurn const& context)
     last_poll_ = context.env.now;
 }
 
+void GroupMembership::subscribe(GroupTurn const& context, std::vector<std::string> topics)
+{
+    topics_ = std::move(topics);
+    on_subscription_change(context);
+}
+
 void GroupMembership::poll(GroupTurn const& context)
 {
     last_poll_ = context.env.now;
@@ -66,7 +72,8 @@ bool GroupMembership::close(GroupTurn const& context)
             context.commits.commit_sync(context, context.consumer.consumed());
     }
     if (closing_ == Closing::committing) {
-        if (context.commits.sync() == CommitRequestManager::Sync::under_way)
+        if (context.commits.sync() == CommitRequestManager::Sync::under_way ||
+            !announce(context, assigned_, revokes_on_close()))
             return false;
         closing_ = Closing::leaving;
         leave(context);
@@ -102,6 +109,14 @@ void GroupMembership::beat(GroupTurn const& context)
 }
 
 // -- Assignment ---------------------------------------------------------------------------------
+bool GroupMembership::announce(GroupTurn const& context,
+                               std::vector<TopicPartition> const& partitions, bool revoked)
+{
+    return partitions.empty() ||
+           context.consumer.notify(revoked ? RebalanceCallback::revoked : RebalanceCallback::lost,
+                                   partitions);
+}
+
 void GroupMembership::revoke_or_lose(GroupTurn const& context,
                                      std::vector<TopicPartition> const& partitions, bool revoked)
 {

@@ -31,6 +31,8 @@ public:
 
     // -- The application
     virtual void start(GroupTurn const& context);
+    // Replaces the subscription. `topics` is sorted.
+    void subscribe(GroupTurn const& context, std::vector<std::string> topics);
     // Called when poll() starts or wakes up. Joins and commits as needed.
     void poll(GroupTurn const& context);
     // Records whether the application is in poll(). max.poll.interval.ms runs while it is not.
@@ -77,8 +79,12 @@ protected:
     // Called by close(), after the final commit.
     virtual void leave(GroupTurn const& context) = 0;
     virtual bool commits_on_close() const { return true; }
+    virtual bool revokes_on_close() const { return in_group(); }  // Otherwise they are lost.
 
     bool poll_timer_expired(GroupTurn const& context) const;  // No poll() for max.poll.interval.ms.
+    // Precedes revoke_or_lose(). Returns false while the application's listener runs.
+    static bool announce(GroupTurn const& context, std::vector<TopicPartition> const& partitions,
+                         bool revoked);
     // Reports the partitions as revoked or, unless `revoked`, as lost.
     void revoke_or_lose(GroupTurn const& context, std::vector<TopicPartition> const& partitions,
                         bool revoked);

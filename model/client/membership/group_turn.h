@@ -55,6 +55,9 @@ struct GroupPlan {
     std::optional<ManualShare> manual_share{};
 };
 
+// The methods of ConsumerRebalanceListener.
+enum class RebalanceCallback : std::uint8_t { revoked, assigned, lost };
+
 // The consumer, as its group components see it.
 class ConsumerInGroup {
 public:
@@ -69,6 +72,15 @@ public:
     // Sends FindCoordinator to the least loaded broker, over the connection for fetches. Returns
     // false if no connection is ready.
     virtual bool find_coordinator() = 0;
+
+    // Invokes a scripted application's listener, which can take time. Returns true if there is
+    // none, or once it has returned. A revocation or loss is announced until then, and takes effect
+    // afterwards. An assignment is announced once, when it has taken effect.
+    virtual bool notify(RebalanceCallback callback,
+                        std::vector<TopicPartition> const& partitions) = 0;
+    virtual bool is_in_listener() const = 0;
+    // A revocation was announced, and the listener has returned.
+    virtual bool has_announced_revocation() const = 0;
 };
 
 struct GroupTurn {

@@ -34,11 +34,15 @@ void ManualAssignment::assign_known_partitions(GroupTurn const& context)
             for (std::int32_t i = share.first; i < std::ssize(topic->partitions); i += share.step)
                 owned.push_back({topic->id, i});
     std::ranges::sort(owned);
+    if (!std::ranges::includes(assigned_, owned))
+        assign(context, std::move(owned));
+}
+
+void ManualAssignment::assign(GroupTurn const& context, std::vector<TopicPartition> partitions)
+{
     std::vector<TopicPartition> added;
-    std::ranges::set_difference(owned, assigned_, std::back_inserter(added));
-    if (added.empty())
-        return;
-    set_assigned(context, std::move(owned));
+    std::ranges::set_difference(partitions, assigned_, std::back_inserter(added));
+    set_assigned(context, std::move(partitions));
     context.out.observe(PartitionsAssigned{context.plan.client, context.plan.group, no_generation,
                                            "", std::move(added), assigned_,
                                            context.plan.at_most_once});

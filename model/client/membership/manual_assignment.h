@@ -16,6 +16,8 @@ public:
     {
         return lacks_positions;
     }
+    // Replaces the assignment. `partitions` is sorted.
+    void assign(GroupTurn const& context, std::vector<TopicPartition> partitions);
     void consider(NextOf& /*next*/) const override {}
 
 private:

@@ -190,7 +190,9 @@ Accumulator::Appended Accumulator::append_chosen(Env const& env, ClusterView con
     auto const queue_of = [&](std::int32_t partition) {
         return topic.queues[static_cast<std::size_t>(partition) % topic.partitions];
     };
-    std::uint32_t id = queue_of(chooses_.partition(env, of, record));
+    bool const is_explicit = record.partition >= 0;
+    std::uint32_t id =
+        queue_of(is_explicit ? record.partition : chooses_.partition(env, of, record));
     if (config_.is_librdkafka) {
         close_librdkafka_batch(queues_[id], at);
         ++queued_records_;
@@ -199,7 +201,7 @@ Accumulator::Appended Accumulator::append_chosen(Env const& env, ClusterView con
     Appended how = Appended::joined;
     std::uint32_t bytes = bytes_in_last(queues_[id], record, timestamp);
     if (bytes == 0) {
-        if (chooses_.asked_again(env, of, record)) {
+        if (!is_explicit && chooses_.asked_again(env, of, record)) {
             id = queue_of(chooses_.partition(env, of, record));
         }
         bytes = bytes_in_last(queues_[id], record, timestamp);
@@ -222,7 +224,7 @@ Accumulator::Appended Accumulator::append(Env const& env, ClusterView const& vie
                                           Arrivals const& arrivals, Arrivals::Record const& record,
                                           Instant at, Instant timestamp)
 {
-    if (!chooses_.built_in())
+    if (!chooses_.built_in() || record.partition >= 0)
         return append_chosen(env, view, arrivals, record, at, timestamp);
     Topic& topic = topics_[record.topic];
     bool const sticks = this->sticks(record);

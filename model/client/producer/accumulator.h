@@ -4,6 +4,7 @@
 // org.apache.kafka.common.record.MemoryRecordsBuilder.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <optional>
@@ -43,6 +44,11 @@ public:
     // What is known of a topic's partitions, again after each change.
     void learn(std::uint32_t topic, ClusterView::Topic const& known);
     bool knows(std::uint32_t topic) const { return topics_[topic].partitions != 0; }
+    bool knows_partition(Arrivals::Record const& record) const
+    {
+        return std::cmp_less(std::max(record.partition, 0), topics_[record.topic].partitions);
+    }
+    void add_topic() { topics_.push_back({{}, 0, StickyPartitioner(batch_size_), {}}); }
     // How often it has learnt something; queues are of the same partitions while it is the same.
     std::uint32_t learnt() const { return learnt_; }
 

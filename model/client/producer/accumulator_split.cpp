@@ -22,6 +22,8 @@ std::vector<BatchId> Accumulator::split(BatchId big, Arrivals const& arrivals, b
         record.number = source.number(i);
         record.due = arrivals.due_of(record.number, source.arrivals);
         record.value_bytes = source.shape->value_bytes(record.number);
+        if (!source.given.empty())
+            record.given = source.given[static_cast<std::size_t>(i)].get();
         arrivals.measure(record);
         if (!source.keys.empty())
             record.key = source.keys[static_cast<std::size_t>(i)];

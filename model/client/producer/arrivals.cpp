@@ -157,12 +157,39 @@ void Arrivals::offer(Env const& env, std::vector<std::uint64_t> const& keys,
     if (!shape_)
         make_shape(env);
     offer_sizes(sizes);
+    // A scripted producer's key numbers have no bound.
     if (draws_)
-        for (std::uint64_t const key : keys)
+        for (std::uint64_t const input : keys) {
+            std::uint64_t const key = input % shape_->description().cardinality;
             drawn_.push({.key_hash = hash_of_key(key), .key = key});
+        }
     if (offered() == 0)
         loop_at_ = std::max(loop_at_, env.now);
     *limit_ += keys.size();
+}
+
+void Arrivals::only_given_records()
+{
+    only_offers();
+    send_call_ = {};
+    shape_ = sim::share<RecordShape>(RecordShape::Description{
+        .sender = sender_, .keys = RecordShape::Keys::drawn, .binding = binding_});
+}
+
+void Arrivals::offer(Env const& env, std::uint32_t topic, std::int32_t partition,
+                     GivenRecord record)
+{
+    ENSURE(offered() == 0, "an application calls send() after the previous call has returned");
+    record.number = next_;
+    if (record.key)
+        record.key_number =
+            key_numbers_.try_emplace(*record.key, key_numbers_.size()).first->second;
+    given_place_ = {.topic = topic,
+                    .key_hash = record.key ? murmur2(*record.key) & 0x7fffffff : -1,
+                    .partition = partition};
+    given_ = sim::share<GivenRecord>(std::move(record));
+    loop_at_ = env.now;
+    ++*limit_;
 }
 
 void Arrivals::withdraw()
@@ -294,6 +321,15 @@ bool Arrivals::peek(Env const& env, std::size_t ahead, Record& record)
     Instant const at = due(ahead);
     if (at >= stop_)
         return false;
+    if (given_) {
+        record = given_place_;
+        record.number = number;
+        record.due = at;
+        record.key = given_->key_number;
+        record.given = given_.get();
+        measure(record);
+        return true;
+    }
     record.number = number;
     record.due = at;
     record.topic = topics_ == 1 ? 0 : static_cast<std::uint32_t>(number % topics_);
@@ -314,10 +350,15 @@ bool Arrivals::peek(Env const& env, std::size_t ahead, Record& record)
 
 void Arrivals::measure(Record& record) const
 {
-    std::uint32_t const header_bytes = shape_->header_bytes(record.number);
+    GivenRecord const* const given = record.given;
+    if (given != nullptr)
+        record.value_bytes = given->value_bytes();
+    std::uint32_t const header_bytes =
+        given != nullptr ? given->header_bytes() : shape_->header_bytes(record.number);
     if (measured_.value_bytes != record.value_bytes || measured_.header_bytes != header_bytes ||
-        binding_.key) {
-        std::int32_t const key_bytes = shape_->key_bytes(record.number);
+        binding_.key || given != nullptr) {
+        std::int32_t const key_bytes =
+            given != nullptr ? given->key_bytes() : shape_->key_bytes(record.number);
         measured_ = {record.value_bytes, header_bytes,
                      1 + field_bytes(key_bytes) + field_bytes(record.value_bytes) + header_bytes,
                      single_record_batch_bound(key_bytes, record.value_bytes, header_bytes)};
@@ -378,7 +419,7 @@ Arrivals::Run Arrivals::run_of(std::uint64_t number, std::uint64_t count,
                                std::vector<ArrivalRun> const& runs) const
 {
     Schedule const& schedule = schedule_of(number + count - 1);
-    if (schedule.first > number)
+    if (schedule.first > number || given_)
         return {};
     if (schedule.kind == Kind::closed_loop && runs.size() == 1)
         return {count, due_of(number, runs), send_call_};

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -48,6 +49,9 @@ public:
         // What it takes wherever it stands in a batch: all but its length and its two deltas.
         std::uint32_t own_bytes{0};
         std::uint32_t batch_bound{0};  // The most that a batch of this one record can take.
+        // Only of a scripted producer. -1: the partitioner chooses.
+        std::int32_t partition{-1};
+        GivenRecord const* given{nullptr};
     };
     // What was drawn for a record not yet taken.
     struct Drawn {
@@ -91,6 +95,10 @@ public:
     // workload's.
     void offer(Env const& env, std::vector<std::uint64_t> const& keys,
                std::vector<std::int32_t> const& sizes);
+    // From now on the application gives each record's bytes, and send() takes no time.
+    void only_given_records();
+    // The previous one must have been taken.
+    void offer(Env const& env, std::uint32_t topic, std::int32_t partition, GivenRecord record);
     // Whether a record's size can differ from the one that shape() gives it.
     bool has_own_sizes() const { return has_own_sizes_; }
     // Offered and not taken.
@@ -297,6 +305,9 @@ private:
     std::vector<std::int32_t> key_hashes_;  // Of the first keys; -1: not needed yet.
     std::uint64_t burst_{0};                // Records that come with the last one that was drawn.
     std::vector<std::int32_t> offered_sizes_;  // Of the last records that were offered.
+    Record given_place_;                       // The topic and partition of `given_`.
+    sim::Ref<GivenRecord> given_;              // The last record that was given.
+    std::map<std::string, std::uint64_t> key_numbers_;
     bool has_own_sizes_{false};
     bool draws_{false};
     bool on_offer_{false};

@@ -63,8 +63,9 @@ std::int32_t ChosenPartitioner::choose(Env const& env, Topic const& topic,
     if (spec_.name) {
         if (librdkafka_.size() <= topic.index)
             librdkafka_.resize(topic.index + 1);
-        auto const key =
-            record.key_hash < 0 ? std::nullopt : std::optional{topic.shape->key_text(record.key)};
+        auto const key = record.given != nullptr ? record.given->key
+                         : record.key_hash < 0   ? std::nullopt
+                                                 : std::optional{topic.shape->key_text(record.key)};
         return librdkafka_[topic.index].partition(env, spec_, key, topic.partitions,
                                                   topic.available, topic.at);
     }

@@ -53,6 +53,9 @@ void Producer::on_start(Env const& env, Out& out)
     transactions_.new_instance_at = Instant::never();
     transactions_.fatal = Error::none;
     transactions_.blocked = {};
+    transactions_.awaits_init_call = is_scripted_;
+    if (is_scripted_)
+        topics_.clear();
     sender_ = new_sender();
     call_.reset();
     awaits_result_ = false;
@@ -163,7 +166,7 @@ void Producer::run(Env const& env, Out& out)
     work(env, out);
     if (finished_)
         return;
-    if (sender_.transactions() != nullptr)
+    if (sender_.transactions() != nullptr && !is_scripted_)
         enforce_max_block(env, out);
     arm_wake(env, out);
     if (!env.reckons)
@@ -312,7 +315,7 @@ bool Producer::accept(Env const& env, Out& out)
     bool const too_late = env.now >= call.at + config_.max_block;
     if (call.awaits == 0 && sender_.has_forgotten(config_, last_sent_[call.record.topic]))
         call.awaits = metadata.updates() + 1;
-    if (!accumulator.knows(call.record.topic) || metadata.updates() < call.awaits) {
+    if (!accumulator.knows_partition(call.record) || metadata.updates() < call.awaits) {
         if (too_late) {
             fail_call(Error::request_timed_out, SendFails::Because::no_metadata, out);
             return true;
@@ -363,6 +366,8 @@ bool Producer::accept_without_blocking(Env const& env, Out& out)
     if (call.record.batch_bound > static_cast<std::uint32_t>(config_.max_request_size))
         return fails(Error::message_too_large, SendFails::Because::too_large);
     bool const is_known = accumulator.knows(call.record.topic);
+    if (is_known && !accumulator.knows_partition(call.record))
+        return fails(Error::unknown_topic_or_partition, SendFails::Because::no_metadata);
     if (!is_known || !accumulator.queue_has_room(call.record)) {
         // An application without a rate retries after QUEUE_FULL; the others drop the record.
         if (env.now >= call.at + config_.max_block || (is_known && arrivals_.has_rate()))
@@ -427,6 +432,12 @@ void Producer::fail_call(Error error, SendFails::Because why, Out& out)
                               true,
                               {},
                               topic != nullptr ? "" : topics_[call.record.topic]});
+    on_outcome(batch, nowhere, no_offset, error);
+    // KafkaProducer.doSend: maybeTransitionToErrorState.
+    if (TransactionManager* const manager = sender_.transactions();
+        manager != nullptr && !config_.is_librdkafka && why != SendFails::Because::closed &&
+        why != SendFails::Because::failed)
+        manager->on_batch_failed(error, false);
     look_ahead_.forget();
     last_return_ = at;
     arrivals_.returned(at);

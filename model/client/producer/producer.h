@@ -100,6 +100,23 @@ public:
         return statistics_.records_failed + statistics_.records_unknown;
     }
 
+    // -- For a scripted application (client/scripted/), instead of serve(). It also calls
+    // initTransactions() itself, names the topics, and enforces max.block.ms.
+    void serve_script();
+    void init_transactions(Env const& env, Out& out);
+    // Adds the topic to the metadata requests, and returns its index.
+    std::uint32_t use_topic(Env const& env, std::string const& topic, Out& out);
+    // The record gets the number next_number(). A negative `partition` leaves the choice open.
+    void send(Env const& env, std::string const& topic, std::int32_t partition, GivenRecord record,
+              Out& out);
+    struct SendResult {
+        std::uint64_t number{0};
+        TopicPartition partition;
+        Offset offset{no_offset};
+        Error error{Error::none};
+    };
+    std::vector<SendResult> take_results() { return std::exchange(results_, {}); }
+
     ProducerStatistics const& statistics() const { return statistics_; }
     // Records before it were handed to send() at least.
     std::uint64_t next_number() const { return arrivals_.next_number(); }
@@ -178,6 +195,7 @@ private:
         Instant new_instance_at{Instant::never()};  // After a fatal error.
         Error fatal{Error::none};
         BlockedCall blocked{};
+        bool awaits_init_call{false};  // Of a scripted application.
         TransactionOutcome last_outcome{TransactionOutcome::unknown};
     };
     // -- producer.cpp: lives and calls of send()
@@ -198,6 +216,8 @@ private:
     void count_unsent(Instant now);
     void finish_if_done(Env const& env, Out& out);
     void on_fatal(Error error, Out& out) override;
+    void on_outcome(ProducerBatch const& batch, TopicPartition partition, Offset base_offset,
+                    Error error) override;
     // -- producer_transactions.cpp
     void begin(Env const& env, Out& out);
     // What the application does between its calls of send().
@@ -233,6 +253,7 @@ private:
     Duration behind_;  // How much earlier than send() a record's CreateTime is.
     // Its application is elsewhere; then it has connections of its own channel.
     std::optional<Channel> served_;
+    bool is_scripted_{false};
     bool awaits_sends_;
     bool every_record_{false};
     // What the application remembers from one life to the next.
@@ -253,6 +274,7 @@ private:
     bool finished_{false};
     Instant wake_armed_{Instant::never()};
     LookAhead look_ahead_;
+    std::vector<SendResult> results_;  // For a scripted application.
 };
 
 }  // namespace odradek::kafka

@@ -46,6 +46,8 @@ void ProducerBatch::add(Arrivals const& arrivals_of, Arrivals::Record const& rec
     }
     if (arrivals_of.has_own_sizes() && record.value_bytes != shape->value_bytes(record.number))
         listed_sizes.emplace_back(record.number, record.value_bytes);
+    if (record.given != nullptr)
+        given.emplace_back(record.given);
     if (arrivals_of.draws_keys())
         keys.push_back(static_cast<std::uint32_t>(record.key));
     if (record.value_bytes > 0)
@@ -83,8 +85,9 @@ void ProducerBatch::add(Arrivals const& arrivals_of, Arrivals::Record const& fir
 CompressionRatio ProducerBatch::close()
 {
     closed = true;
-    if (!listed_sizes.empty()) {
+    if (!listed_sizes.empty() || (!given.empty() && shape->description().given.empty())) {
         RecordShape::Description own = shape->description();
+        own.given = given;
         own.listed_sizes = std::exchange(listed_sizes, {});
         shape = sim::share<RecordShape>(std::move(own));
     }

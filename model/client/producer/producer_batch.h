@@ -42,6 +42,7 @@ struct ProducerBatch {
     ShapeRef shape;
     // The sizes that differ from those of `shape`, which takes them over in close().
     std::vector<std::pair<std::uint64_t, std::int32_t>> listed_sizes;
+    std::vector<sim::Ref<GivenRecord>> given;  // Of a scripted producer. `shape` gets a copy.
     bool closed{false};   // Takes no more records.
     bool is_part{false};  // Of one that was too large.
     // -- Its attempts

@@ -40,7 +40,8 @@ void Producer::drive_transactions(Env const& env, Out& out)
     switch (manager->state()) {
     case State::uninitialized:
         // What the cluster can do is known with the first metadata.
-        if (sender_.metadata().updates() != 0 && !sending_over(env))
+        if (sender_.metadata().updates() != 0 && !sending_over(env) &&
+            !transactions_.awaits_init_call)
             manager->init(sender_.metadata().transaction_version());
         break;
     case State::in_transaction:

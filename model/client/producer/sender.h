@@ -52,6 +52,9 @@ public:
         virtual ~Application() = default;
         // The producer will send nothing more.
         virtual void on_fatal(Error error, Out& out) = 0;
+        // The records of the batch have their outcome. The offset can be unknown.
+        virtual void on_outcome(ProducerBatch const& batch, TopicPartition partition,
+                                Offset base_offset, Error error) = 0;
         // The requested commit or abort has completed.
         virtual void on_transaction_ended(Out& out) = 0;
     };

@@ -200,6 +200,7 @@ void Sender::succeed(Turn const& at, BatchId id, Offset base_offset)
                                static_cast<std::uint64_t>(longest.us()));
     at.out.observe(RecordsAcknowledged{at.client, partition_of(batch), batch.freeze(at.client),
                                        base_offset, static_cast<std::int16_t>(at.config.acks)});
+    at.application.on_outcome(batch, partition_of(batch), base_offset, Error::none);
     accumulator_.settle(id);
 }
 
@@ -223,6 +224,7 @@ void Sender::report_failure(Turn const& at, BatchId id, Error error)
         static_cast<std::uint64_t>(batch.records);
     at.out.observe(
         RecordsFailed{at.client, partition_of(batch), batch.freeze(at.client), error, definite});
+    at.application.on_outcome(batch, partition_of(batch), no_offset, error);
     accumulator_.settle(id);
 }
 

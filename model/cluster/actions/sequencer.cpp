@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/client/scripted/scripted_client.h"
 #include "model/cluster/actions/final_healing.h"
 #include "model/cluster/faults/chaos_budget.h"
 #include "model/cluster/ticks.h"
@@ -14,23 +15,25 @@ TimelineState::TimelineState(std::shared_ptr<Scenario const> const& scenario,
                              std::size_t process_count)
     : script(scenario), processes(process_count)
 {
-    watch_triggers(0);
+    script.for_each_step(
+        [&](std::uint32_t number, Step const& step) { watch_trigger(number, step); });
     for (Sometimes const& sometimes : scenario->expect.sometimes)
         watches.count(sometimes.when);
 }
 
-void TimelineState::add_steps(std::shared_ptr<Scenario const> const& extended, sim::Agenda& agenda,
-                              sim::Chance& random)
+std::uint32_t TimelineState::add_steps(std::vector<std::shared_ptr<Step const>> const& steps,
+                                       sim::Agenda& agenda, sim::Chance& random)
 {
-    watch_triggers(script.lengthen(extended, agenda, random));
+    std::uint32_t const first = script.add(steps, agenda, random);
+    for (std::uint32_t i = 0; i < steps.size(); ++i)
+        watch_trigger(first + i, *steps[i]);
+    return first;
 }
 
-void TimelineState::watch_triggers(std::uint32_t first_step)
+void TimelineState::watch_trigger(std::uint32_t number, Step const& step)
 {
-    script.for_each_step([&](std::uint32_t number, Step const& step) {
-        if (auto const* when = std::get_if<When>(&step.trigger); when && number >= first_step)
-            watches.await(number, when->when);
-    });
+    if (auto const* const when = std::get_if<When>(&step.trigger))
+        watches.await(number, when->when);
 }
 
 Sequencer::Sequencer(TimelineState& state, Situation const& layout, sim::Agenda& agenda,
@@ -174,6 +177,11 @@ void Sequencer::apply(ResolvedStep& step)
         return schedule_bounces(step);
     case Verb::set_workload:
         return set_workload(step);
+    case Verb::call:
+        for (NodeId const node : step.targets)
+            state_.calls.push_back(
+                {node, call_id(step.number(), state_.applied.back().occurrence), agenda_.now()});
+        [[fallthrough]];
     default:
         return drivers_.steps.apply(step, state_.applied.back());
     }
@@ -218,8 +226,11 @@ void Sequencer::apply_to_process(ResolvedStep& step, NodeId node)
     case Verb::resume:
         return processes_.end_all_pauses(node);
     case Verb::seek: {
-        auto const& workload =
-            layout_.workload(layout_.roster.plans()[*layout_.roster.client_number(node)]).is;
+        Roster::Client const& client = layout_.roster.plans()[*layout_.roster.client_number(node)];
+        auto const& workload = layout_.workload(client).is;
+        if (client.is_scripted)
+            return drivers_.steps.rejected({step.number(), agenda_.now()},
+                                           layout_.name(node) + " seeks only in a call step");
         if (!std::holds_alternative<ReaderWorkload>(workload) &&
             !std::holds_alternative<TransformWorkload>(workload))
             return drivers_.steps.rejected({step.number(), agenda_.now()},

@@ -22,9 +22,9 @@ namespace odradek::kafka {
 struct TimelineState {
     TimelineState(std::shared_ptr<Scenario const> const& scenario, std::size_t process_count);
 
-    // Adds steps during a run. `extended` is the scenario with the steps appended to its timeline.
-    void add_steps(std::shared_ptr<Scenario const> const& extended, sim::Agenda& agenda,
-                   sim::Chance& random);
+    // Adds steps during a run. Returns the first one's number.
+    std::uint32_t add_steps(std::vector<std::shared_ptr<Step const>> const& steps,
+                            sim::Agenda& agenda, sim::Chance& random);
 
     Script script;
     Watches watches;
@@ -45,9 +45,15 @@ struct TimelineState {
         NodeId server;  // The step waited for it, and only the final healing repaired it.
     };
     std::vector<BlockedStep> blocked;
+    struct MadeCall {
+        NodeId client;
+        std::uint64_t id{0};  // A CallId.
+        sim::Instant at;
+    };
+    std::vector<MadeCall> calls;
 
 private:
-    void watch_triggers(std::uint32_t first_step);
+    void watch_trigger(std::uint32_t number, Step const& step);
 };
 
 // Contains only references, so an owner may keep it or create one for each call.

@@ -96,7 +96,8 @@ private:
                 change != nullptr && change->workload == workload.name && !step.undone &&
                 (change->paused || change->members))
                 is_idle = change->paused.value_or(false) || change->members == 0;
-        return is_idle || (workload.stop && sim::Instant{} + *workload.stop <= result().end);
+        return is_idle || workload.is_scripted ||
+               (workload.stop && sim::Instant{} + *workload.stop <= result().end);
     }
 
     bool is_stopped(Account const& account) const
@@ -235,8 +236,10 @@ private:
         if (count == 0)
             return;
         bool const is_promised = promises_no_repeat(workload);
+        // A script decides for itself when it commits and seeks.
         bool const is_harmless =
-            (!is_promised || has_requested_repeats(account)) && repeats_only_if_provoked(account);
+            workload.is_scripted ||
+            ((!is_promised || has_requested_repeats(account)) && repeats_only_if_provoked(account));
         explain(add(FindingKind::repeated, "repeated", count,
                     fmt::format("{} {} {} of {} more than once", account_title(account),
                                 account.consumption.by_output ? "wrote the output of" : "processed",

@@ -28,7 +28,11 @@ private:
     // Returns false if the workload's producers saw no error.
     bool add_send_errors(Workload const& workload, std::uint64_t sent)
     {
-        bool const is_retried = repeats_failed_sends(workload);
+        // A script's unhandled errors are reported for their calls.
+        std::optional<Harmless> const excuse =
+            workload.is_scripted
+                ? Harmless::requested
+                : harmless_if(repeats_failed_sends(workload), Harmless::at_least_once);
         auto const& errors = result().client_errors;
         auto const attempt = std::ranges::find_if(errors, [&](ClientErrorResult const& error) {
             return error.workload == workload.name && error.call == "attempt";
@@ -47,7 +51,7 @@ private:
                                               count_text(static_cast<std::int64_t>(sent), "send"))
                                 : count_text(static_cast<std::int64_t>(error.count), "transaction"),
                         send_error_text(error.error), error.fatal ? " (fatal)" : ""),
-                    harmless_if(is_retried, Harmless::at_least_once));
+                    excuse);
             finding.unit = is_send ? "send" : "transaction";
             if (is_send)
                 explain(finding, WorkloadDelays::Role::producer,
@@ -88,7 +92,8 @@ private:
             harmless_if(sum.unsent_wait < notable_delay, Harmless::stopped))
             .duration = sum.unsent_wait;
         if (auto const* const producer = std::get_if<ProducerWorkload>(&workload.is))
-            add_aborts(workload.name, producer->transactions.abort.ppb != 0, has_error);
+            add_aborts(workload.name, workload.is_scripted || producer->transactions.abort.ppb != 0,
+                       has_error && !workload.is_scripted);
     }
 
     void add_aborts(std::string const& workload, bool are_requested, bool has_error)

@@ -257,7 +257,7 @@ NodeId remote_store_node(Scenario const& scenario)
     std::int32_t nodes =
         cluster.brokers.count + (cluster.controllers.combined ? 0 : cluster.controllers.count);
     for (Workload const& workload : scenario.workloads)
-        nodes += workload.count + workload.later;
+        nodes += workload.is_scripted ? 0 : workload.count + workload.later;
     return NodeId{static_cast<std::uint16_t>(nodes + 1)};
 }
 

@@ -42,10 +42,11 @@ Roster populate(Engine& engine, Names& names, Scenario const& scenario, std::uin
         NodeId const store = engine.add_process(
             host, "remote-store",
             Process(std::make_unique<tiered::RemoteStore>(scenario.cluster.remote_store)));
-        ENSURE(store == remote_store_node(scenario), "the remote store is the last process");
+        ENSURE(store == remote_store_node(scenario), "the remote store follows the admin client");
         roster.set_remote_store(store);
         engine.start(store);
     }
+    add_scripted_clients(engine, names, scenario, storage, roster);
     write_stored_topics(engine, scenario, roster, storage);
     assign_machines(engine, scenario, seed, roster);
     engine.introduce(make_process_names(engine, roster));

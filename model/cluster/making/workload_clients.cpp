@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 #include <map>
+#include <ranges>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -17,6 +18,7 @@
 #include "model/cluster/making/zookeeper_servers.h"
 #include "model/cluster/steps/admin_steps.h"
 #include "model/scenario/conditions/needs.h"
+#include "model/scenario/extensions.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
@@ -62,6 +64,18 @@ std::int64_t key_cardinality(Scenario const& scenario, std::string const& topic,
     return largest;
 }
 
+// A scripted client can use any topic.
+std::vector<std::string> defined_topics(Scenario const& scenario)
+{
+    std::vector<std::string> names;
+    for (Topic const& topic : scenario.topics)
+        names.push_back(topic.name);
+    for (Step const& step : scenario.timeline)
+        if (auto const* const creation = std::get_if<CreateTopicDetails>(&step.action.with))
+            names.push_back(creation->topic.name);
+    return names;
+}
+
 // A client asks for the creation of deleted topics, and of undefined ones if the scenario sets
 // auto.create.topics.enable. It waits for the first creation of every other topic.
 TopicsByAsking auto_creation_rules(Scenario const& scenario, std::vector<std::string> const& topics)
@@ -80,6 +94,7 @@ TopicsByAsking auto_creation_rules(Scenario const& scenario, std::vector<std::st
     for (std::string const& name : topics)
         creates.unseen.push_back({name, creates_undefined && !is_defined(name)});
     creates.once_seen = true;
+    creates.others = creates_undefined;
     return creates;
 }
 
@@ -107,7 +122,8 @@ ProducerWorkload bind_template(ProducerWorkload producer, Scenario const& scenar
 {
     TemplateBinding const ids = scenario.template_ids(workload, index);
     producer.binding.compacts_by_bytes =
-        ids.has_template() || scenario.has_program_workload() || has_mixed_key_formats(scenario);
+        ids.has_template() || scenario.has_program_workload() || has_mixed_key_formats(scenario) ||
+        std::ranges::any_of(scenario.workloads, &Workload::is_scripted);
     if (auto const& record = producer.record_template) {
         producer.binding.first_id = ids.first_id;
         producer.binding.id_step = ids.id_step;
@@ -186,10 +202,18 @@ Process make_client(Scenario const& scenario, Workload const& workload, std::uin
         if (!config.transactional_id.empty() && index_in_workload > 0 &&
             !producer->transactions.shared_id)
             config.transactional_id += "-" + std::to_string(index_in_workload);
-        config.send_call = time_of_send(scenario, workload, config, producer->value);
+        if (!workload.is_scripted)
+            config.send_call = time_of_send(scenario, workload, config, producer->value);
         if (!config.is_librdkafka || librdkafka_value(producer->config, Scope::producer,
                                                       "allow.auto.create.topics") == "true")
-            config.creates = auto_creation_rules(scenario, producer->topics);
+            config.creates = auto_creation_rules(
+                scenario, workload.is_scripted ? defined_topics(scenario) : producer->topics);
+        if (workload.is_scripted)
+            return Process(ScriptedProducer(
+                client,
+                Producer(client, name, config, bind_template(*producer, scenario, workload, 0), {},
+                         sim::Instant::never(), bootstrap, scenario.protocol),
+                scenario.run.kafka));
         return Process(Producer(client, name, config,
                                 bind_template(*producer, scenario, workload, index_in_workload),
                                 start, stop, bootstrap, scenario.protocol));
@@ -204,7 +228,16 @@ Process make_client(Scenario const& scenario, Workload const& workload, std::uin
     if (!reader.config.contains("client.rack"))
         config.client_rack = workload.rack;
     config.group_instance_id = substitute_member(config.group_instance_id, name);
-    config.creates = auto_creation_rules(scenario, reader.topics);
+    config.creates = auto_creation_rules(scenario, workload.is_scripted ? defined_topics(scenario)
+                                                                        : reader.topics);
+    if (workload.is_scripted) {
+        ReaderWorkload unsubscribed = reader;
+        if (unsubscribed.group)
+            unsubscribed.group->assigns = true;
+        return Process(
+            ScriptedConsumer(client, Reader(client, name, config, unsubscribed, {},
+                                            sim::Instant::never(), bootstrap, scenario.protocol)));
+    }
     if (reader.share)
         return Process(make_share_consumer({client, index_in_workload, name, config, reader, stop,
                                             begin_of_run + scenario.run.duration, bootstrap,
@@ -250,6 +283,49 @@ bool has_quotas(Scenario const& scenario)
            });
 }
 
+// The indexes of the workloads. The scripted ones come last, in the order of their starts, so that
+// adding one changes no other client's number.
+std::vector<std::uint32_t> client_order(Scenario const& scenario)
+{
+    auto order = std::views::iota(0U, static_cast<std::uint32_t>(scenario.workloads.size())) |
+                 std::ranges::to<std::vector>();
+    std::ranges::stable_sort(order, {}, [&](std::uint32_t index) {
+        Workload const& workload = scenario.workloads[index];
+        return workload.is_scripted ? std::optional{workload.start} : std::nullopt;
+    });
+    return order;
+}
+
+void add_workload(Engine& engine, Names& names, Scenario const& scenario, sim::Storage* storage,
+                  Roster& roster, std::uint32_t number)
+{
+    Workload const& workload = scenario.workloads[number];
+    std::vector<NodeId> bootstrap = roster.brokers();
+    std::erase_if(bootstrap, [&](NodeId node) {
+        std::int32_t const id = roster.broker_id(node).value;
+        return workload.bootstrap.empty() ? scenario.cluster.brokers.is_spare(id)
+                                          : std::ranges::count(workload.bootstrap, id) == 0;
+    });
+    for (std::int32_t i = 0; i < workload.count + workload.later; ++i) {
+        auto const index = static_cast<std::uint32_t>(roster.clients().size());
+        std::string const name = fmt::format("{}[{}]", workload.name, i);
+        HostId const host = engine.add_host(name, workload.rack, any_disk, storage);
+        Roster::Client client;
+        client.node = engine.add_process(
+            host, name, make_client(scenario, workload, index, name, bootstrap, i));
+        client.workload = number;
+        client.start = begin_of_run + workload.start;
+        client.later = i >= workload.count;
+        client.is_scripted = workload.is_scripted;
+        if (workload.is_scripted)
+            client.stop = begin_of_run + workload.stop.value_or(scenario.run.duration);
+        else if (workload.stop && !std::holds_alternative<ProducerWorkload>(workload.is))
+            client.stop = begin_of_run + *workload.stop;
+        roster.add_client(client);
+        names.add_client(name);
+    }
+}
+
 }  // namespace
 
 void allow_recreation(Engine& engine, Roster const& roster, std::string const& topic)
@@ -279,10 +355,15 @@ sim::Ref<ClientDirectory> client_directory(Scenario const& scenario)
     sim::Ref<ClientDirectory> directory;
     ClientDirectory& contents = sim::own(directory);
     contents.first = NodeId{static_cast<std::uint16_t>(others + cluster.brokers.count)};
-    for (Workload const& workload : scenario.workloads)
+    for (std::uint32_t const index : client_order(scenario)) {
+        Workload const& workload = scenario.workloads[index];
         for (std::int32_t i = 0; i < workload.count + workload.later; ++i)
             contents.clients.push_back(
                 {workload.user, workload.producer_id(), workload.consumer_id()});
+        if (!workload.is_scripted)
+            contents.unscripted = contents.clients.size();
+    }
+    contents.gap = uses_tiered_storage(scenario) ? 2 : 1;
     return directory;
 }
 
@@ -292,30 +373,12 @@ void add_clients(Engine& engine, Names& names, Scenario const& scenario, sim::St
     if (auto const directory = client_directory(scenario))
         ENSURE(directory->first.value == engine.node_count(),
                "clients are numbered after the servers");
+    for (std::uint32_t const workload : client_order(scenario))
+        if (!scenario.workloads[workload].is_scripted)
+            add_workload(engine, names, scenario, storage, roster, workload);
     std::uint32_t index = 0;
-    for (std::uint32_t w = 0; w < scenario.workloads.size(); ++w) {
-        Workload const& workload = scenario.workloads[w];
-        std::vector<NodeId> bootstrap = roster.brokers();
-        std::erase_if(bootstrap, [&](NodeId node) {
-            std::int32_t const id = roster.broker_id(node).value;
-            return workload.bootstrap.empty() ? scenario.cluster.brokers.is_spare(id)
-                                              : std::ranges::count(workload.bootstrap, id) == 0;
-        });
-        for (std::int32_t i = 0; i < workload.count + workload.later; ++i, ++index) {
-            std::string const name = fmt::format("{}[{}]", workload.name, i);
-            HostId const host = engine.add_host(name, workload.rack, any_disk, storage);
-            Roster::Client client;
-            client.node = engine.add_process(
-                host, name, make_client(scenario, workload, index, name, bootstrap, i));
-            client.workload = w;
-            client.start = begin_of_run + workload.start;
-            client.later = i >= workload.count;
-            if (workload.stop && !std::holds_alternative<ProducerWorkload>(workload.is))
-                client.stop = begin_of_run + *workload.stop;
-            roster.add_client(client);
-            names.add_client(name);
-        }
-    }
+    for (Workload const& workload : scenario.workloads)
+        index += static_cast<std::uint32_t>(workload.count + workload.later);
     HostId const host = engine.add_host("admin", "", any_disk, storage);
     // In ZooKeeper mode, the admin client looks for the controller among the brokers.
     std::vector<NodeId> controllers = roster.controllers();
@@ -323,6 +386,14 @@ void add_clients(Engine& engine, Names& names, Scenario const& scenario, sim::St
         controllers.insert(controllers.begin(), roster.brokers().begin(), roster.brokers().end());
     roster.set_admin(engine.add_process(
         host, "admin", make_admin(scenario, index, controllers, roster.brokers())));
+}
+
+void add_scripted_clients(Engine& engine, Names& names, Scenario const& scenario,
+                          sim::Storage* storage, Roster& roster)
+{
+    for (std::uint32_t const workload : client_order(scenario))
+        if (scenario.workloads[workload].is_scripted)
+            add_workload(engine, names, scenario, storage, roster, workload);
     names.add_client("admin");
 }
 

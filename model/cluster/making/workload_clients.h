@@ -19,6 +19,10 @@ namespace odradek::kafka {
 // none of them.
 void add_clients(Engine& engine, Names& names, Scenario const& scenario, sim::Storage* storage,
                  Roster& roster);
+// They follow all other processes, whose node IDs key their random draws. A test can therefore add
+// one without changing the run before its start.
+void add_scripted_clients(Engine& engine, Names& names, Scenario const& scenario,
+                          sim::Storage* storage, Roster& roster);
 
 // The client identities that brokers need for quotas. Empty if the scenario never sets a quota.
 sim::Ref<ClientDirectory> client_directory(Scenario const& scenario);

@@ -80,6 +80,10 @@ void close_accounts(AccountedRun const& run, check::ClusterEnd const& end, check
     }
     std::shared_ptr<RunResult const> control;
     for (check::Account const& account : accounts) {
+        // Each failed call of a script has its own finding, unless the script expects it.
+        if (account.kind == check::Account::Kind::producer &&
+            std::ranges::find(scenario.workloads, account.name, &Workload::name)->is_scripted)
+            continue;
         if (!control && account.excused.failed() != 0 && account.mostly_fails() &&
             has_disturbance(run.steps))
             control = run_control(scenario, run.duration);

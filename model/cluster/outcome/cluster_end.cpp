@@ -82,7 +82,7 @@ std::set<std::pair<std::string, TopicId>> unsubscribed_topics(Situation const& c
         bool const subscribes = !assigns_partitions(workload) &&
                                 ((cluster.engine.running(client.node) && !reader->finished()) ||
                                  reader->group()->failed());
-        for (std::string const& name : topics_read(workload, cluster.image()))
+        for (std::string const& name : topics_read(client, cluster))
             if (auto const topic = cluster.image().topic(std::string_view(name)))
                 (subscribes ? subscribed : unsubscribed)
                     .emplace(reader->group()->group(), topic->id());

@@ -1,5 +1,6 @@
 sources += files(
   'accounts.cpp',
+  'call_notices.cpp',
   'capacity_notices.cpp',
   'cleanup_notices.cpp',
   'client_work.cpp',

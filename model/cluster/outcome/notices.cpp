@@ -14,6 +14,7 @@
 #include "model/cluster/differences.h"
 #include "model/cluster/external/initial_state.h"
 #include "model/cluster/outcome/amount_text.h"
+#include "model/cluster/outcome/call_notices.h"
 #include "model/cluster/outcome/deciding_settings.h"
 #include "model/cluster/outcome/network_results.h"
 #include "model/cluster/outcome/results.h"
@@ -231,6 +232,7 @@ Findings Notices::all()
     notice_topics();
     notice_refusals();
     add_step_notices(history_.steps, cluster_, notices_);
+    add_call_notices(history_.steps, cluster_, notices_);
     notice_unfinished_steps();
     add_unfired_fault_notices(history_.steps.script, history_.request_faults, notices_);
     notice_lowered_replication();

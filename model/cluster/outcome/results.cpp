@@ -35,6 +35,20 @@ std::string offset_reset_of(Workload const& workload)
     return setting == config.end() ? "latest" : setting->second;
 }
 
+static std::vector<PartitionsOfTopic> scripted_inputs(NodeId client, Situation const& cluster)
+{
+    auto const* const consumer = cluster.engine.process(client).as<ScriptedConsumer>();
+    return consumer != nullptr ? consumer->inputs() : std::vector<PartitionsOfTopic>{};
+}
+
+std::vector<std::string> topics_read(Roster::Client const& client, Situation const& cluster)
+{
+    std::vector<std::string> names = topics_read(cluster.workload(client), cluster.image());
+    for (PartitionsOfTopic const& input : scripted_inputs(client.node, cluster))
+        names.push_back(input.topic);
+    return names;
+}
+
 std::vector<std::string> topics_read(Workload const& workload, MetadataImage const& image)
 {
     if (auto const* transform = std::get_if<TransformWorkload>(&workload.is))
@@ -184,7 +198,8 @@ std::vector<check::Subscription> subscriptions_of(GroupFigures const& groups,
     for (std::uint32_t i = 0; i < cluster.roster.plans().size(); ++i)
         if (Roster::Client const& client = cluster.roster.plans()[i];
             cluster.engine.incarnation(client.node) != 0)
-            started.push_back({i, &cluster.workload(client), cluster.name(client.node)});
+            started.push_back({i, &cluster.workload(client), cluster.name(client.node),
+                               scripted_inputs(client.node, cluster)});
     return subscriptions_of(groups, started, cluster.image());
 }
 
@@ -208,21 +223,27 @@ std::vector<check::Subscription> subscriptions_of(GroupFigures const& groups,
         if (std::holds_alternative<TransformWorkload>(workload.is))
             known->kind = Kind::transform;
         auto const* const plain = std::get_if<ReaderWorkload>(&workload.is);
-        auto const subscribe = [&](TopicId topic, std::int32_t partitions) {
-            for (std::int32_t p = 0; p < partitions; ++p)
-                if (plain == nullptr || plain->partitions.empty() ||
-                    std::count(plain->partitions.begin(), plain->partitions.end(), p) != 0)
+        std::vector<PartitionsOfTopic> inputs = client.scripted_inputs;
+        for (std::string const& name : topics_read(workload, image))
+            inputs.push_back(
+                {name, plain != nullptr ? plain->partitions : std::vector<std::int32_t>{}});
+        auto const subscribe = [&](TopicId topic, std::int32_t count,
+                                   std::vector<std::int32_t> const& only) {
+            for (std::int32_t p = 0; p < count; ++p)
+                if (only.empty() || std::ranges::contains(only, p))
                     known->partitions[{topic, p}] = groups.position(group, {topic, p});
         };
-        std::vector<std::string> const topics = topics_read(workload, image);
-        for (std::string const& name : topics)
-            if (auto const topic = image.topic(std::string_view(name)))
-                subscribe(topic->id(), topic->partition_count());
-        for (GroupFigures::DeletedTopic const& topic : groups.deleted_topics())
-            if (plain != nullptr && !plain->topic_pattern.empty()
-                    ? !topics_matching(plain->topic_pattern, {std::string_view(topic.name)}).empty()
-                    : std::ranges::count(topics, topic.name) != 0)
-                subscribe(topic.id, topic.partitions);
+        for (PartitionsOfTopic const& input : inputs)
+            if (auto const topic = image.topic(std::string_view(input.topic)))
+                subscribe(topic->id(), topic->partition_count(), input.partitions);
+        for (GroupFigures::DeletedTopic const& topic : groups.deleted_topics()) {
+            if (plain != nullptr && !plain->topic_pattern.empty() &&
+                !topics_matching(plain->topic_pattern, {std::string_view(topic.name)}).empty())
+                subscribe(topic.id, topic.partitions, {});
+            for (PartitionsOfTopic const& input : inputs)
+                if (input.topic == topic.name)
+                    subscribe(topic.id, topic.partitions, input.partitions);
+        }
     }
     return all;
 }

@@ -31,6 +31,7 @@ struct StartedClient {
     std::uint32_t number{0};
     Workload const* workload{nullptr};
     std::string name;  // "audit[0]"
+    std::vector<PartitionsOfTopic> scripted_inputs{};
 };
 std::vector<check::Subscription> subscriptions_of(GroupFigures const& groups,
                                                   std::vector<StartedClient> const& clients,
@@ -41,5 +42,7 @@ std::string group_of(Workload const& workload);
 std::string offset_reset_of(Workload const& workload);
 // Includes the topics that match the workload's pattern.
 std::vector<std::string> topics_read(Workload const& workload, MetadataImage const& image);
+// Includes the topics that a scripted consumer has used.
+std::vector<std::string> topics_read(Roster::Client const& client, Situation const& cluster);
 
 }  // namespace odradek::kafka

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "model/cluster/delays/delay_account.h"
+#include "model/cluster/outcome/call_notices.h"
 #include "model/scenario/verbs.h"
 
 namespace odradek::kafka {
@@ -28,9 +29,11 @@ std::map<std::uint32_t, StepState> step_states(TimelineState const& steps, RunRe
             states[step.step] = StepState::lasting;
     for (Finding const& notice : from_source(result.findings, Finding::Source::notice))
         if (notice.step && notice.name != "step-without-effect")
-            states[*notice.step] = notice.name == "step-refused"      ? StepState::refused
-                                   : notice.name == "step-unfinished" ? StepState::unfinished
-                                                                      : StepState::not_run;
+            states[*notice.step] =
+                notice.name == "step-refused" || notice.name == call_failed_notice
+                    ? StepState::refused
+                : notice.name == "step-unfinished" ? StepState::unfinished
+                                                   : StepState::not_run;
     return states;
 }
 

@@ -91,7 +91,8 @@ void add_unprocessed_notice(Workload const& workload, RunResult const& result,
 void add_workload_notices(RunResult const& result, Situation const& cluster, Findings& notices)
 {
     for (Workload const& workload : cluster.scenario.workloads)
-        if (workload.count != 0 && !std::holds_alternative<ExternalWorkload>(workload.is)) {
+        if (workload.count != 0 && !workload.is_scripted &&
+            !std::holds_alternative<ExternalWorkload>(workload.is)) {
             add_start_notice(workload, result, cluster, notices);
             add_unprocessed_notice(workload, result, cluster, notices);
         }

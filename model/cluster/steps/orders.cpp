@@ -12,6 +12,11 @@ bool deliver_command(Engine& engine, NodeId node, Order const& order,
         return engine.call(node, "admin", [&](Process& process, Env const& env, Out& out) {
             request = process.as<Admin>()->ask(env, *admin_request, out);
         });
+    if (auto const* const call = std::get_if<CallCommand>(&order))
+        return engine.call(
+            node, call_text(call->details), [&](Process& process, Env const& env, Out& out) {
+                process.as<ScriptedClient>()->call(env, ClientCall{call->id, call->details}, out);
+            });
     auto const* const consumer = std::get_if<ConsumerCommand>(&order);
     bool const seeks = consumer != nullptr && consumer->seek;
     return engine.call(

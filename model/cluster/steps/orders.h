@@ -23,8 +23,13 @@ struct ConsumerCommand {
     bool paused{false};
     std::optional<SeekDetails> seek;
 };
-// A command to the built-in admin client, a producer or a consumer, respectively.
-using Order = std::variant<AdminRequest, std::optional<Rate>, ConsumerCommand>;
+// The call of a step to a scripted client.
+struct CallCommand {
+    std::uint64_t id{0};  // A CallId.
+    CallDetails details;
+};
+// A command to the built-in admin client, a producer, a consumer or a scripted client.
+using Order = std::variant<AdminRequest, std::optional<Rate>, ConsumerCommand, CallCommand>;
 
 // The timeline step that issued a request, and the time of issue.
 struct Asked {

@@ -3,39 +3,10 @@
 #include <utility>
 
 #include "model/scenario/verbs.h"
-#include "sim/ensure.h"
 
 namespace odradek::kafka {
 
 namespace {
-
-sim::TimelineStep timeline_step(Step const& step, Scenario const& scenario)
-{
-    sim::Instant const zero;
-    sim::TimelineStep result;
-    if (auto const* when = std::get_if<At>(&step.trigger))
-        result.trigger = sim::TimelineStep::At{zero + when->at};
-    else if (auto const* every = std::get_if<Every>(&step.trigger)) {
-        sim::TimelineStep::Every trigger{every->every.distribution(), zero + every->from,
-                                         zero + every->until.value_or(scenario.run.duration)};
-        if (every->count)
-            trigger.count_max = static_cast<std::uint64_t>(*every->count);
-        result.trigger = trigger;
-    } else if (auto const* condition = std::get_if<When>(&step.trigger))
-        result.trigger = sim::TimelineStep::When{static_cast<std::uint64_t>(condition->count)};
-    else {
-        auto const& after = std::get<After>(step.trigger);
-        auto const found = std::find_if(scenario.timeline.begin(), scenario.timeline.end(),
-                                        [&](Step const& other) { return other.id == after.step; });
-        result.trigger =
-            sim::TimelineStep::After{static_cast<std::uint32_t>(found - scenario.timeline.begin()),
-                                     after.delay.distribution()};
-    }
-    if (step.action.lasts)
-        result.lasts = step.action.lasts->distribution();
-    result.open_end = verb_row(step.action.verb).ends_by_itself();
-    return result;
-}
 
 sim::TimelineStep timeline_step(Fault const& fault, Chaos const& chaos, sim::Instant end)
 {
@@ -59,11 +30,40 @@ sim::TimelineStep timeline_step(Fault const& fault, Chaos const& chaos, sim::Ins
 
 }  // namespace
 
+sim::TimelineStep Script::schedule_of(Step const& step) const
+{
+    sim::Instant const zero;
+    sim::TimelineStep result;
+    if (auto const* when = std::get_if<At>(&step.trigger))
+        result.trigger = sim::TimelineStep::At{zero + when->at};
+    else if (auto const* every = std::get_if<Every>(&step.trigger)) {
+        sim::TimelineStep::Every trigger{every->every.distribution(), zero + every->from,
+                                         zero + every->until.value_or(scenario_->run.duration)};
+        if (every->count)
+            trigger.count_max = static_cast<std::uint64_t>(*every->count);
+        result.trigger = trigger;
+    } else if (auto const* condition = std::get_if<When>(&step.trigger))
+        result.trigger = sim::TimelineStep::When{static_cast<std::uint64_t>(condition->count)};
+    else {
+        auto const& after = std::get<After>(step.trigger);
+        sim::TimelineStep::After trigger{0, after.delay.distribution()};
+        for_each_step([&](std::uint32_t number, Step const& other) {
+            if (other.id == after.step)
+                trigger.step = number;
+        });
+        result.trigger = trigger;
+    }
+    if (step.action.lasts)
+        result.lasts = step.action.lasts->distribution();
+    result.open_end = verb_row(step.action.verb).ends_by_itself();
+    return result;
+}
+
 Script::Script(std::shared_ptr<Scenario const> scenario) : scenario_(std::move(scenario))
 {
     std::vector<sim::TimelineStep> steps;
     for (Step const& step : scenario_->timeline)
-        steps.push_back(timeline_step(step, *scenario_));
+        steps.push_back(schedule_of(step));
     if (scenario_->chaos)
         for (Fault const& fault : scenario_->chaos->faults) {
             steps.push_back(
@@ -80,21 +80,20 @@ Action const& Script::action(std::uint32_t step) const
                                  : scenario_->timeline[step].action;
 }
 
-std::uint32_t Script::lengthen(std::shared_ptr<Scenario const> const& extended, sim::Agenda& agenda,
-                               sim::Chance& chance)
+Step const* Script::step(std::uint32_t number) const
+{
+    return number >= first_added() ? added_[number - first_added()].get()
+           : is_chaos(number)      ? nullptr
+                                   : &scenario_->timeline[number];
+}
+
+std::uint32_t Script::add(std::vector<std::shared_ptr<Step const>> const& steps,
+                          sim::Agenda& agenda, sim::Chance& chance)
 {
     auto const first = static_cast<std::uint32_t>(first_added() + added_.size());
-    std::size_t const before = first_fault() + added_.size();
-    ENSURE(before <= extended->timeline.size(), "an extended timeline contains all existing steps");
-    for (std::size_t i = before; i < extended->timeline.size(); ++i) {
-        sim::TimelineStep result = timeline_step(extended->timeline[i], *extended);
-        // The scenario's step numbers omit the chaos faults, which precede the added steps here.
-        if (auto* const after = std::get_if<sim::TimelineStep::After>(&result.trigger);
-            after != nullptr && after->step >= first_fault())
-            after->step += faults_;
-        added_.push_back(std::make_shared<Step const>(extended->timeline[i]));
-        timeline_.add(agenda, chance, std::move(result));
-    }
+    added_.insert(added_.end(), steps.begin(), steps.end());  // A step can wait for a later one.
+    for (auto const& step : steps)
+        timeline_.add(agenda, chance, schedule_of(*step));
     return first;
 }
 

@@ -22,6 +22,7 @@ public:
     // The schedule of the steps.
     sim::Timeline& timeline() { return timeline_; }
     Action const& action(std::uint32_t step) const;
+    Step const* step(std::uint32_t number) const;  // Null for a chaos fault.
     bool is_chaos(std::uint32_t step) const
     {
         return step >= first_fault() && step < first_added();
@@ -40,9 +41,11 @@ public:
             visit(first_added() + i, *added_[i]);
     }
 
-    // Schedules the steps that `extended` appends to the timeline. Returns the first one's number.
-    std::uint32_t lengthen(std::shared_ptr<Scenario const> const& extended, sim::Agenda& agenda,
-                           sim::Chance& chance);
+    // The number of steps except the chaos faults.
+    std::size_t step_count() const { return first_fault() + added_.size(); }
+    // Schedules further steps. Returns the first one's number.
+    std::uint32_t add(std::vector<std::shared_ptr<Step const>> const& steps, sim::Agenda& agenda,
+                      sim::Chance& chance);
 
     // Schedules a step whose condition has become true. `source` is the triggering process, if any.
     void condition_met(sim::Agenda& agenda, std::uint32_t step, TriggerSource source,
@@ -50,6 +53,7 @@ public:
     TriggerSource source(std::uint32_t step) const;
 
 private:
+    sim::TimelineStep schedule_of(Step const& step) const;
     std::uint32_t first_added() const { return first_fault() + faults_; }
 
     std::shared_ptr<Scenario const> scenario_;

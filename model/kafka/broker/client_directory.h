@@ -17,15 +17,25 @@ struct ClientDirectory : sim::Shared {
         std::string producer;  // The client.id of Produce requests.
         std::string consumer;  // The client.id of all other requests.
     };
-    sim::NodeId first;  // The node of clients[0]. Clients have consecutive node IDs.
     std::vector<Client> clients;
+    // Their node IDs are consecutive from `first`, except for a gap before the scripted ones.
+    sim::NodeId first;
+    std::size_t unscripted{0};
+    std::size_t gap{0};
 
-    // Returns null for other nodes, such as a broker or an operator.
+    // The index in `clients`. It is out of range for other nodes, such as a broker or an operator.
+    std::size_t number_of(sim::NodeId node) const
+    {
+        std::size_t const distance = std::size_t{node.value} - first.value;
+        return distance < unscripted                           ? distance
+               : node >= first && distance >= unscripted + gap ? distance - gap
+                                                               : clients.size();
+    }
+    // Returns null for other nodes.
     Client const* find(sim::NodeId node) const
     {
-        bool const is_client =
-            node >= first && static_cast<std::size_t>(node.value - first.value) < clients.size();
-        return is_client ? &clients[static_cast<std::size_t>(node.value - first.value)] : nullptr;
+        std::size_t const number = number_of(node);
+        return number < clients.size() ? &clients[number] : nullptr;
     }
 };
 

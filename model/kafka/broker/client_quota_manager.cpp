@@ -146,8 +146,7 @@ ClientQuotaManager::Sensor& ClientQuotaManager::sensor_of(MeteredRequest const& 
 {
     if (metered.sender)
         return sensors_[find_or_add_sensor(metered.sender->user, metered.sender->client_id, type)];
-    auto const client =
-        static_cast<std::size_t>(metered.request.client.value - clients_->first.value);
+    std::size_t const client = clients_->number_of(metered.request.client);
     std::size_t& found = sensor_indexes_[client * types + static_cast<std::size_t>(type)];
     if (found == not_found) {
         ClientDirectory::Client const& identity = clients_->clients[client];
@@ -355,7 +354,7 @@ void ClientQuotaManager::observe(Env const& env, MeteredRequest const& metered,
     RequestId const request = metered.request;
     std::uint32_t const client =
         metered.sender ? 1U << 31 | (request.connection << 16 ^ request.generation)
-                       : static_cast<std::uint32_t>(request.client.value - clients_->first.value);
+                       : static_cast<std::uint32_t>(clients_->number_of(request.client));
     out.observe(
         ClientQuotaUsed{broker_, client, env.incarnation,
                         quota_text(quota_keys[static_cast<std::size_t>(sensor.type)], sensor.owner),
@@ -376,7 +375,7 @@ void ClientQuotaManager::report_throttling(Env const& env, NodeId client, Sensor
         out.detail(over_quota);
     sensor.throttled_until = std::max(before, env.now + throttle);
     out.observe(ClientThrottled{
-        broker_, static_cast<std::uint32_t>(client.value - clients_->first.value), quota, throttle,
+        broker_, static_cast<std::uint32_t>(clients_->number_of(client)), quota, throttle,
         std::string{quota_keys[static_cast<std::size_t>(sensor.type)]}, sensor.owner,
         sensor.type == Type::request ? "" : std::to_string(sensor.per_second)});
 }

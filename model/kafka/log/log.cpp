@@ -45,7 +45,7 @@ Error check_appended_records(RecordBatch const& batch, TopicConfig const& topic,
                 return Error::invalid_record;
     // LogValidator: compaction needs a key. Only samples mix records with and without one.
     if (topic.cleanup_policy.compacts && batch.synthetic()) {
-        bool const may_mix = batch.shape && batch.shape->description().binding.source;
+        bool const may_mix = batch.shape && batch.shape->has_mixed_keys();
         for (std::int32_t place = 0; place < batch.record_count && (may_mix || place == 0); ++place)
             if (!batch.key(place))
                 return Error::invalid_record;

@@ -45,7 +45,7 @@ inline std::optional<CompactionKey> compaction_key(RecordBatch const& batch, std
         return std::nullopt;
     if (batch.shape->description().key_format == RecordShape::KeyFormat::int32 ||
         batch.shape->description().binding.compacts_by_bytes)
-        return spelled(batch.shape->key_text(*number));
+        return spelled(batch.key_text(place));
     return CompactionKey{*number, batch.key_bytes(place)};
 }
 

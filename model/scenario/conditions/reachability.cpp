@@ -201,7 +201,7 @@ bool has_label_value(Workload const& workload, Dependency const& dependency,
         return true;
     if (label == "client" || label == "group" || label == "transactionalId")
         return std::ranges::contains(values_of_workload(workload, label), value);
-    if (label != "topic")
+    if (label != "topic" || workload.is_scripted)
         return true;
     auto const* const reader = std::get_if<ReaderWorkload>(&workload.is);
     if (dependency.reads_topic && (reader == nullptr || reader->topic_pattern.empty()))

@@ -224,6 +224,7 @@ void check_action_target(Decoder& decoder, Node const& target, Action const& act
     std::string_view const verb = to_string(action.verb);
     if (action.verb == Verb::clock || action.verb == Verb::seek)
         refuse_program_targets(decoder, target, action);
+    check_call_target(decoder, target, action);
     if (action.verb == Verb::seek)
         refuse_share_targets(decoder, target, action);
     for (SelectorTerm const& term : action.target.terms) {
@@ -371,7 +372,7 @@ DetailsRow const* details_of(Verb verb)
 {
     for (auto const rows :
          {details_of_faults(), details_of_partitions(), details_of_admin(), details_of_clients(),
-          details_of_requests(), details_of_storage(), details_of_security()})
+          details_of_calls(), details_of_requests(), details_of_storage(), details_of_security()})
         for (DetailsRow const& row : rows)
             if (row.verb == verb)
                 return &row;

@@ -63,6 +63,13 @@ bool check_set_workload(Decoder& decoder, Fields& fields, SetWorkloadDetails& de
     Workload* const workload = decoder.workload_named(details.workload);
     if (workload == nullptr)
         return true;
+    if (workload->is_scripted) {
+        decoder.error(fields.node(),
+                      fmt::format("{} is a scripted client, which set-workload cannot change",
+                                  workload->name),
+                      R"(use the action "call")");
+        return true;
+    }
     if (std::holds_alternative<ProducerWorkload>(workload->is)) {
         check_set_producer(decoder, fields, details.workload);
         return true;

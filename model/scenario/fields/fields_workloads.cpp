@@ -16,12 +16,13 @@ namespace {
 
 // -- The types
 
-constexpr std::array<std::string_view, 8> workload_types{
-    "producer", "reader",  "consumer-group", "transform",
-    "external", "program", "share-group",    "http"};
-constexpr std::array<Shape const*, 8> workload_shapes{
-    &producer_shape, &reader_shape,  &group_shape,       &transform_shape,
-    &external_shape, &program_shape, &share_group_shape, &http_shape};
+constexpr std::array<std::string_view, 10> workload_types{
+    "producer", "reader",      "consumer-group", "transform",         "external",
+    "program",  "share-group", "http",           "scripted-producer", "scripted-consumer"};
+constexpr std::array<Shape const*, 10> workload_shapes{
+    &producer_shape,          &reader_shape,           &group_shape,       &transform_shape,
+    &external_shape,          &program_shape,          &share_group_shape, &http_shape,
+    &scripted_producer_shape, &scripted_consumer_shape};
 
 // Indexes into the two arrays above.
 namespace workload_index {
@@ -33,6 +34,8 @@ constexpr std::size_t external = 4;
 constexpr std::size_t program = 5;
 constexpr std::size_t share_group = 6;
 constexpr std::size_t http = 7;
+constexpr std::size_t scripted_producer = 8;
+constexpr std::size_t scripted_consumer = 9;
 }  // namespace workload_index
 
 bool has_members(std::size_t type)
@@ -43,6 +46,10 @@ bool has_members(std::size_t type)
 
 std::size_t type_index(Workload const& workload)
 {
+    if (workload.is_scripted)
+        return std::holds_alternative<ProducerWorkload>(workload.is)
+                   ? workload_index::scripted_producer
+                   : workload_index::scripted_consumer;
     if (auto const* const reader = std::get_if<ReaderWorkload>(&workload.is))
         return reader->share   ? workload_index::share_group
                : reader->group ? workload_index::consumer_group
@@ -57,7 +64,8 @@ std::size_t type_index(Workload const& workload)
 
 void* make_workload(Workload& workload, std::size_t type)
 {
-    if (type == workload_index::producer)
+    workload.is_scripted = type >= workload_index::scripted_producer;
+    if (type == workload_index::producer || type == workload_index::scripted_producer)
         return &workload.is.emplace<ProducerWorkload>();
     if (type == workload_index::transform)
         return &workload.is.emplace<TransformWorkload>();
@@ -90,7 +98,8 @@ constexpr std::array workload_fields{
             "offsets; \"share-group\" consumes as a share group and acknowledges each record; "
             "\"transform\" runs a consume-transform-produce loop; \"external\" stands for "
             "real clients that connect to `odradek serve`; \"program\" is a real program that "
-            "`odradek test` starts; \"http\" calls a program.",
+            "`odradek test` starts; \"http\" calls a program; \"scripted-producer\" and "
+            "\"scripted-consumer\" make the calls of `call` steps.",
             type_name)
         .varies(),
     field<&Workload::count>("count", "Number of clients in the workload.").within(1, 100'000),
@@ -102,7 +111,8 @@ constexpr std::array workload_fields{
     field<&Workload::start>("start", "Time at which the clients start."),
     field<&Workload::stop>("stop",
                            "Time at which the clients stop. By default, producers stop at the end "
-                           "of `run.duration` and consumers continue through the settle phase."),
+                           "of `run.duration`, as scripted clients do, and other consumers "
+                           "continue through the settle phase."),
     field<&Workload::on_crash>(
         "onCrash", "Behavior of a client that is killed by a step without `for`: \"restart\" "
                    "starts it again after 1 s; \"stay-dead\" leaves it down.")
@@ -165,7 +175,8 @@ constexpr Shape simulated_client_shape = shape<Workload>("a workload", simulated
 
 bool is_simulated_type(std::size_t type)
 {
-    return type <= workload_index::reader || has_members(type);
+    return type <= workload_index::reader || has_members(type) ||
+           type >= workload_index::scripted_producer;
 }
 
 constexpr Shape members_shape = shape<Workload>("a consumer group", members_fields);
@@ -178,7 +189,8 @@ std::optional<std::size_t> read_type(Decoder& decoder, Node const& node)
     if (given == nullptr) {
         decoder.error(node, "a workload needs \"type\"",
                       "use \"producer\", \"reader\", \"consumer-group\", \"share-group\", "
-                      "\"transform\", \"external\", \"program\" or \"http\"");
+                      "\"transform\", \"external\", \"program\", \"http\", "
+                      "\"scripted-producer\" or \"scripted-consumer\"");
         return std::nullopt;
     }
     std::string const& text = given->value.text;

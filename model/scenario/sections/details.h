@@ -17,6 +17,7 @@ std::span<DetailsRow const> details_of_faults();  // Nodes, links, disks and clo
 std::span<DetailsRow const> details_of_partitions();
 std::span<DetailsRow const> details_of_admin();    // Configurations, features, registrations.
 std::span<DetailsRow const> details_of_clients();  // Workloads and groups.
+std::span<DetailsRow const> details_of_calls();
 std::span<DetailsRow const> details_of_requests();
 std::span<DetailsRow const> details_of_security();
 std::span<DetailsRow const> details_of_storage();  // The remote store and replica moves.

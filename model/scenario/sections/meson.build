@@ -1,3 +1,3 @@
 sources += files(
-  'stored_data.cpp',
+  'calls.cpp', 'stored_data.cpp',
 )

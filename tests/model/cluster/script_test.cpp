@@ -24,7 +24,8 @@ TEST_CASE("steps are numbered as the timeline has them, then the faults of chaos
     Engine& engine = cluster.is.engine();
     Script script(scenario);
 
-    CHECK(script.lengthen(longer, engine.agenda(), engine.chance()) == 2);
+    auto const added = std::make_shared<Step const>(longer->timeline.back());
+    CHECK(script.add({added}, engine.agenda(), engine.chance()) == 2);
     CHECK(script.action(0).verb == Verb::pause);
     CHECK(script.action(1).verb == Verb::crash);
     CHECK(script.action(2).verb == Verb::resume);

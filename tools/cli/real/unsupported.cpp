@@ -182,7 +182,12 @@ public:
             refuse("/cluster/supervisor", "a supervisor is not supported with --real",
                    R"(remove it, and give each crash a "for")");
         for (kafka::Workload const& workload : scenario_.workloads)
-            if (auto const* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is))
+            if (workload.is_scripted)
+                refuse(workload.source.pointer + "/type",
+                       "scripted clients are not supported with --real",
+                       "run your own program with `odradek test --real`");
+            else if (auto const* const producer =
+                         std::get_if<kafka::ProducerWorkload>(&workload.is))
                 check_producer(*producer, workload.source.pointer);
             else if (auto const* const reader = std::get_if<kafka::ReaderWorkload>(&workload.is))
                 check_reader(*reader, workload.source.pointer);

@@ -12,6 +12,25 @@ void SimulatedClients::send(NodeId client, Order command)
     context_.observer.process_called();
 }
 
+// The step can name a consumer, whose membership at this moment then goes with the offsets.
+void SimulatedClients::call(NodeId client, CallCommand command)
+{
+    CallDetails& details = command.details;
+    Situation const& cluster = context_.cluster;
+    for (Roster::Client const& other : cluster.roster.plans())
+        if (other.is_scripted && details.group.empty() &&
+            cluster.workload(other).name == details.consumer) {
+            ConsumerCoordinator const& member =
+                *cluster.engine.process(other.node).as<Reader>()->group();
+            GroupMetadata metadata = member.group_metadata();
+            details.group = member.group();
+            details.generation = metadata.generation;
+            details.member_id = std::move(metadata.member_id);
+            details.instance_id = std::move(metadata.instance_id);
+        }
+    send(client, std::move(command));
+}
+
 void SimulatedClients::trace_client_start_or_stop(NodeId client, bool starts)
 {
     context_.note(words::MemberChanged{client, starts});

@@ -20,6 +20,7 @@ public:
     void trace_client_start_or_stop(NodeId client, bool starts) override;
     void send_queued(NodeId client);
     void submit(AdminPlan plan);
+    void call(NodeId client, CallCommand command);
     void reset_offsets(ResetOffsetsDetails const& details);
     void advance_offset_resets();  // Sends the next admin request of an offset reset in progress.
     bool has_admin_work() const;

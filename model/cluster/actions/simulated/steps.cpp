@@ -61,7 +61,8 @@ void SimulatedSteps::before_step(ResolvedStep const& step, Deed const& record)
     context_.notes.clear();
     if (row.mechanism == Mechanism::admin)
         context_.observer.before_request();
-    else if (row.mechanism != Mechanism::annotation)
+    // A client unparks its own fetches, as it does for its timers.
+    else if (row.mechanism != Mechanism::annotation && step.action.verb != Verb::call)
         context_.observer.before_change();
     if (!step.is_chaos)
         clients_.attribute_to(Asked{record.step, record.at});
@@ -104,6 +105,11 @@ void SimulatedSteps::apply(ResolvedStep& step, Deed& record)
         return;
     case Verb::reset_offsets:
         return clients_.reset_offsets(std::get<ResetOffsetsDetails>(action.with));
+    case Verb::call:
+        for (NodeId const node : step.targets)
+            clients_.call(node, {call_id(step.number(), record.occurrence),
+                                 std::get<CallDetails>(action.with)});
+        return;
     case Verb::note:
         context_.notes.emplace_back(std::get<NoteDetails>(action.with).text);
         return;
