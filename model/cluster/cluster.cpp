@@ -398,7 +398,10 @@ bool Cluster::step()
     }
     if (parts_->delays)
         parts_->delays->before_event(situation(), parts_->links, parts_->steps);
-    engine_->step();
+    if (parts_->message_filter.is_needed(parts_->request_faults))
+        parts_->message_filter.step(*engine_, parts_->request_faults, situation());
+    else
+        engine_->step();
     sim::Event const event = engine_->last().event;
     switch (static_cast<sim::EventKind>(event.kind)) {
     case sim::EventKind::fault:

@@ -13,6 +13,7 @@
 #include "model/cluster/external/input_queue.h"
 #include "model/cluster/faults/chaos.h"
 #include "model/cluster/faults/chaos_budget.h"
+#include "model/cluster/faults/client_message_filter.h"
 #include "model/cluster/figures/availability.h"
 #include "model/cluster/figures/backlog_figures.h"
 #include "model/cluster/figures/figures.h"
@@ -37,6 +38,7 @@ struct Cluster::Parts {
     // -- Faults.
     LinkFaults links;
     RequestFaults request_faults;
+    ClientMessageFilter message_filter;
     SecuritySteps security_steps;
     Swarm swarm;
     Ambushes ambushes;  // Random faults that wait for a condition.

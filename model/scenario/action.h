@@ -322,7 +322,7 @@ struct MigrateDetails {
 
     bool operator==(MigrateDetails const&) const = default;
 };
-// Selects requests of external clients.
+// Selects requests of clients.
 struct DropDetails {
     std::string api;        // "EndTxn". Empty: the fault applies to connections between programs.
     std::string client_id;  // Empty: any.

@@ -35,7 +35,7 @@ struct ReadOptions {
     // For `odradek test`: adds the program workload `app` if the file declares none, or turns
     // its external workloads into programs. A file that refers to programs always gets `app`.
     bool with_programs{false};
-    // The workloads will run on Kafka's own clients, so their requests can be dropped.
+    // The workloads will run on Kafka's own clients, which send more APIs than simulated ones.
     bool real_clients{false};
     unsigned instances{0};  // If not 0, replaces the count of every program workload.
 };

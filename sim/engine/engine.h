@@ -182,6 +182,11 @@ public:
     // is only taken, and the owner acts on last().event. Throws EngineFailure when a law of ours
     // breaks.
     void step();
+    // Sees a network input before its process does. The message is null for a change of a
+    // connection. If it returns true for a message, it has handled that in place of the process.
+    using InputFilter =
+        std::function<bool(Process&, Env const&, NetworkInput const&, Message const*, Out&)>;
+    void step_with_filter(InputFilter const& filter);
     // Steps as far as the budget goes; `after(*this)` is called after each event and ends the run
     // by returning false. When time is up or nothing is left, time has passed to `until`.
     template <class After>
@@ -515,6 +520,7 @@ private:
     std::uint64_t calls_{0};  // Of handlers.
     std::uint64_t disturbances_{0};
     bool reckons_{true};
+    InputFilter const* filter_{nullptr};  // Only during step_with_filter().
 };
 
 }  // namespace odradek::sim

@@ -54,6 +54,19 @@ void Engine<Model>::step()
 }
 
 template <class Model>
+void Engine<Model>::step_with_filter(InputFilter const& filter)
+{
+    filter_ = &filter;
+    try {
+        step();
+    } catch (...) {
+        filter_ = nullptr;
+        throw;
+    }
+    filter_ = nullptr;
+}
+
+template <class Model>
 void Engine<Model>::fail(BrokenLaw const& law) const
 {
     std::vector<std::string> names;
@@ -232,9 +245,11 @@ void Engine<Model>::handle_message(Node& node, NetworkInput const& in, Duration 
         if constexpr (std::is_pointer_v<decltype(Model::name_of(message))>)
             last_.message_name = Model::name_of(message);
     }
-    if (is_request)
+    bool const is_filtered =
+        filter_ != nullptr && (*filter_)(node.process, env, in, &message, out_);
+    if (!is_filtered && is_request)
         node.process.on_request(env, in.request, std::move(message), out_);
-    else
+    else if (!is_filtered)
         node.process.on_response(env, in.peer, in.correlation, std::move(message), out_);
     free_message(in.handle);
     carry_out(node);
@@ -326,6 +341,8 @@ void Engine<Model>::handle_connection(Node& node, Env const& env, NetworkInput c
 {
     NodeId const id = node.id;
     Process& process = node.process;
+    if (filter_ != nullptr)
+        (*filter_)(process, env, in, nullptr, out_);
     switch (in.kind) {
     case NetworkInput::Kind::none:
     case NetworkInput::Kind::request:

@@ -214,8 +214,11 @@ public:
     // Is nothing wrong with the request's connection, so that rounds that are not made would be
     // like those that were: both ends and hosts there, no fault, no loss on the way?
     bool may_park(RequestId request) const;
-    // For a client that cannot handle on_parked().
-    void refuse_parking(NodeId client) { nodes_[client.value].refuses_parking = true; }
+    // For a client that cannot handle on_parked(), or whose messages must all be sent.
+    void refuse_parking(NodeId client, bool refuses = true)
+    {
+        nodes_[client.value].refuses_parking = refuses;
+    }
     void park(Agenda&, Chance&, NodeId server, RequestId request, Parking const& parking);
     // How far a parked request is now; also one that was unparked at this instant. Nothing for any
     // other.

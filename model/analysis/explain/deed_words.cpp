@@ -459,7 +459,8 @@ std::vector<std::string> processes_of(Deed const& deed, Cluster const& cluster)
             names.push_back(std::move(name));
     if (names.empty() && std::holds_alternative<DropDetails>(deed.action.with))
         for (NodeId const node : cluster.clients())
-            if (cluster.engine().process(node).as<ExternalClient>() != nullptr)
+            if (!cluster.scenario().has_external_workload() ||
+                cluster.engine().process(node).as<ExternalClient>() != nullptr)
                 append_names({node}, cluster, names);
     std::sort(names.begin(), names.end());
     names.erase(std::unique(names.begin(), names.end()), names.end());

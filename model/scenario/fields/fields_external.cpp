@@ -6,6 +6,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/base/config/values.h"
 #include "model/scenario/decoder.h"
@@ -151,7 +152,10 @@ constexpr std::array drop_fields{
         "contains", "Match only requests to a service or program that contain this text, in any "
                     "case, such as \"COMMIT\".")
         .quiet(),
-    field<&DropDetails::client_id>("clientId", "Match only requests with this client.id.").quiet(),
+    field<&DropDetails::client_id>("clientId",
+                                   "Match only requests with this client.id. That of a simulated "
+                                   "client defaults to the name of its workload.")
+        .quiet(),
     field<&DropDetails::topic>("topic", "Match only Produce requests that contain this topic.")
         .quiet(),
     field<&DropDetails::skip>("skip", "Number of matching requests to let through first.").from(0),
@@ -161,13 +165,40 @@ constexpr std::array drop_fields{
                       "the client times out."),
 };
 
+void check_simulated_api(Decoder& decoder, Node const& node, std::string const& api)
+{
+    static std::vector<std::string_view> const sent{"Produce",
+                                                    "InitProducerId",
+                                                    "AddPartitionsToTxn",
+                                                    "AddOffsetsToTxn",
+                                                    "TxnOffsetCommit",
+                                                    "EndTxn",
+                                                    "Fetch",
+                                                    "ListOffsets",
+                                                    "OffsetForLeaderEpoch",
+                                                    "Metadata",
+                                                    "FindCoordinator",
+                                                    "JoinGroup",
+                                                    "SyncGroup",
+                                                    "Heartbeat",
+                                                    "LeaveGroup",
+                                                    "ConsumerGroupHeartbeat",
+                                                    "OffsetCommit",
+                                                    "OffsetFetch",
+                                                    "ShareGroupHeartbeat",
+                                                    "ShareFetch",
+                                                    "ShareAcknowledge"};
+    if (!decoder.scenario().has_external_workload() && !decoder.options().real_clients &&
+        !std::ranges::contains(sent, api))
+        decoder.error(node, fmt::format("simulated clients send no {} requests", api),
+                      fmt::format("they send {}", fmt::join(sent, ", ")));
+}
+
 bool check_drop(Decoder& decoder, Fields& fields, DropDetails& details)
 {
-    if (!decoder.scenario().has_external_workload() && !decoder.options().real_clients)
-        decoder.error(fields.node(), "only the requests of external clients can be dropped",
-                      "add a workload of type \"external\" for `odradek serve`, or \"program\" for "
-                      "`odradek test`");
-    if (fields.get("api") != nullptr) {
+    if (Node const* const api = fields.get("api")) {
+        if (fields.is_sound("api"))
+            check_simulated_api(decoder, *api, details.api);
         fields.refuse("contains", R"("contains" cannot be combined with "api")",
                       "it selects requests to a service, not to a broker");
     } else if (!decoder.scenario().has_services() && decoder.scenario().registry() == nullptr &&
