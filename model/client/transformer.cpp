@@ -82,6 +82,15 @@ void Transformer::on_shutdown(Env const& env, Out& out)
     go_on(env, out);
 }
 
+void Transformer::set_paused(Env const& env, bool paused, Out& out)
+{
+    paused_ = paused;
+    if (step_ == Step::initializing)
+        return;
+    consumer_.set_paused(env, paused, out);
+    go_on(env, out);
+}
+
 // -- The application's loop ---------------------------------------------------------------------
 void Transformer::go_on(Env const& env, Out& out)
 {
@@ -102,6 +111,7 @@ bool Transformer::step(Env const& env, Out& out)
             return false;
         step_ = Step::polling;
         consumer_.on_start(env, out);
+        consumer_.set_paused(env, paused_, out);
         break;
     case Step::polling:
         if (!transform(env, out) && consumer_.finished()) {

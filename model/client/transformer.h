@@ -36,6 +36,8 @@ public:
     void on_channel(Env const& env, ChannelEvent const& event, Out& out);
     void on_timer(Env const& env, Timer which, Out& out);
     void on_shutdown(Env const& env, Out& out);
+    // pause() or resume() of its consumer, also of the one that it has yet to start.
+    void set_paused(Env const& env, bool paused, Out& out);
 
     std::tuple<Reader const*, Producer const*> parts() const { return {&consumer_, &producer_}; }
 
@@ -64,6 +66,7 @@ private:
     Plan plan_;
     Reader consumer_;
     Producer producer_;
+    bool paused_{false};
     // One life.
     Step step_{Step::initializing};
     std::vector<OffsetCommitPartition> offsets_;  // Behind what it works on.

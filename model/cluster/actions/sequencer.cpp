@@ -293,13 +293,13 @@ void Sequencer::send_settings(std::uint32_t workload)
     Workload const& declared = layout_.scenario.workloads[workload];
     Settings const& settings = state_.settings;
     layout_.roster.for_each_of(workload, [&](Roster::Client const& client, std::int32_t number) {
-        if (auto const* producer = std::get_if<ProducerWorkload>(&declared.is))
+        if (auto const* producer = std::get_if<ProducerWorkload>(&declared.is)) {
             drivers_.clients.send(client.node, settings.rate(workload, *producer));
-        if (auto const* reader = std::get_if<ReaderWorkload>(&declared.is)) {
+        } else {
             bool const wanted = number < settings.members(workload, declared.count);
             scale(client, wanted);
             if (wanted)
-                drivers_.clients.send(client.node, settings.work(workload, number, *reader));
+                drivers_.clients.send(client.node, settings.work(workload, number, declared));
         }
     });
 }

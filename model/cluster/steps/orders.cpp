@@ -29,6 +29,9 @@ bool deliver_command(Engine& engine, NodeId node, Order const& order,
             } else if (seeks) {
                 SeekDetails const& seek = *consumer->seek;
                 process.as<Reader>()->seek(env, seek.topic, seek.partition, seek.to, out);
+            } else if (auto* const transformer = process.as<Transformer>()) {
+                process.as<Reader>()->set_processing(consumer->processing, consumer->per_record);
+                transformer->set_paused(env, consumer->paused, out);
             } else {
                 Reader& reader = *process.as<Reader>();
                 reader.set_processing(consumer->processing, consumer->per_record);

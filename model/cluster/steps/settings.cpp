@@ -37,11 +37,17 @@ std::int32_t Settings::members(std::uint32_t workload, std::int32_t count) const
 }
 
 ConsumerCommand Settings::work(std::uint32_t workload, std::int32_t member,
-                               ReaderWorkload const& declared) const
+                               Workload const& declared) const
 {
     ConsumerCommand order;
-    order.processing = declared.processing;
-    order.per_record = declared.per_record;
+    std::visit(
+        [&](auto const& kind) {
+            if constexpr (requires { kind.per_record; }) {
+                order.processing = kind.processing;
+                order.per_record = kind.per_record;
+            }
+        },
+        declared.is);
     for (Setting const& entry : settings_) {
         if (entry.workload != workload ||
             (entry.details->member && *entry.details->member != member))

@@ -21,7 +21,7 @@ public:
     std::optional<Rate> rate(std::uint32_t workload, ProducerWorkload const& declared) const;
     std::int32_t members(std::uint32_t workload, std::int32_t count) const;
     ConsumerCommand work(std::uint32_t workload, std::int32_t member,
-                         ReaderWorkload const& declared) const;
+                         Workload const& declared) const;
 
 private:
     struct Setting {

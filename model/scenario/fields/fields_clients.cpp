@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "model/base/text/datetime.h"
+#include "model/scenario/conditions/needs.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/named_subject.h"
 #include "model/scenario/sections/details.h"
@@ -27,9 +28,9 @@ constexpr std::array set_workload_fields{
         "rate", "New send rate of each producer, such as \"100/s\", or \"unlimited\". Required for "
                 "producer workloads and not allowed for others.")
         .whole(types::pace),
-    field<&SetWorkloadDetails::members>(
-        "members",
-        "New number of consumers. The consumers with the highest indexes are started or stopped.")
+    field<&SetWorkloadDetails::members>("members",
+                                        "New number of consumers, or of members of a transform. "
+                                        "Those with the highest indexes are started or stopped.")
         .within(0, clients_max),
     field<&SetWorkloadDetails::processing>(
         "processing", "Time that the application spends processing the records of one poll()."),
@@ -57,6 +58,15 @@ void check_set_producer(Decoder& decoder, Fields& fields, std::string const& nam
                       "for example, \"rate\": \"100/s\"");
 }
 
+void warn_of_shared_transactional_id(Decoder& decoder, Node const& members,
+                                     Workload const& workload)
+{
+    if (std::string const id = transactional_id_of(workload);
+        !id.empty() && !id.contains("{member}"))
+        decoder.warning(members, "all members share one transactional.id and will fence each other",
+                        fmt::format(R"(use "transactionalId": "{}-{{member}}")", id));
+}
+
 bool check_set_workload(Decoder& decoder, Fields& fields, SetWorkloadDetails& details)
 {
     details.per_record = is_per_record(decoder, fields);
@@ -81,16 +91,11 @@ bool check_set_workload(Decoder& decoder, Fields& fields, SetWorkloadDetails& de
                                   workload->is_program() ? "a program" : "an external"));
         return true;
     }
-    if (std::holds_alternative<TransformWorkload>(workload->is)) {
-        decoder.error(fields.node(),
-                      fmt::format("{} is a transform workload, which set-workload cannot change",
-                                  details.workload),
-                      "change the rate of the producers that write to its input topics");
-        return true;
-    }
+    auto const* const reader = std::get_if<ReaderWorkload>(&workload->is);
     if (Node const* const rate = fields.get("rate"))
         decoder.error(*rate,
-                      fmt::format("{} is a consumer workload and has no rate", details.workload),
+                      fmt::format("{} is a {} workload and has no rate", details.workload,
+                                  reader != nullptr ? "consumer" : "transform"),
                       "set \"members\", \"processing\" or \"paused\" instead");
     else if (!details.members && !details.processing && !details.paused && fields.is_sound())
         decoder.error(fields.node(), "this step changes nothing",
@@ -98,9 +103,11 @@ bool check_set_workload(Decoder& decoder, Fields& fields, SetWorkloadDetails& de
     if (fields.get("members") != nullptr && fields.get("member") != nullptr)
         decoder.error(*fields.get("member"), "\"members\" and \"member\" are mutually exclusive",
                       "remove one of them");
-    if (std::get<ReaderWorkload>(workload->is).share)
+    if (reader != nullptr && reader->share)
         fields.refuse("paused", "a share consumer has no pause()",
                       "change \"members\" or \"processing\" instead");
+    if (reader == nullptr && workload->count <= 1 && details.members > 1)
+        warn_of_shared_transactional_id(decoder, *fields.get("members"), *workload);
     workload->later = std::max(workload->later, details.members.value_or(0) - workload->count);
     return true;
 }

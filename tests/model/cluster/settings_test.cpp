@@ -26,7 +26,8 @@ TEST_CASE("the latest rate override applies, and removing it restores the previo
 
 TEST_CASE("what is set for one member changes nothing for the others of its workload")
 {
-    ReaderWorkload reader;
+    Workload reader;
+    reader.is = ReaderWorkload{};
     SetWorkloadDetails pause;
     pause.paused = true;
     pause.member = 1;

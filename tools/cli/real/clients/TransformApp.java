@@ -31,6 +31,7 @@ final class TransformApp extends Application {
     private final Processing processing;
     private volatile Reading reading;
     private volatile Producing producing;
+    private volatile boolean paused;
 
     TransformApp(JsonNode command, DurableState durable) {
         super(command, durable);
@@ -43,6 +44,7 @@ final class TransformApp extends Application {
         until = command.path("until").asLong(Long.MAX_VALUE);
         records = new Records(name, command, durable.draws);
         processing = new Processing(command, durable.draws);
+        paused = command.path("paused").asBoolean();
     }
 
     @Override
@@ -81,6 +83,8 @@ final class TransformApp extends Application {
 
     // Returns false if both clients must be closed and recreated.
     private boolean pollOnce(Reading consumer, Producing producer) throws InterruptedException {
+        if (paused != consumer.isPaused())
+            consumer.setPaused(paused);
         List<PolledBatch> batches = consumer.poll(timeout);
         if (batches.stream().allMatch(batch -> batch.records().isEmpty())) {
             for (PolledBatch batch : batches)
@@ -208,6 +212,7 @@ final class TransformApp extends Application {
     @Override
     protected void set(JsonNode settings) {
         processing.set(settings);
+        paused = settings.path("paused").asBoolean();
     }
 
     @Override
