@@ -83,8 +83,13 @@ void Verdicts::violated(LawId law, Violation violation, std::vector<RecordId> re
 
 void Verdicts::property_violated(std::string name, Violation violation)
 {
-    auto const known = std::ranges::find_if(
-        violations_, [&](Violation const& one) { return one.is_property && one.name == name; });
+    auto const known = std::ranges::find_if(violations_, [&](Violation const& one) {
+        // `allow` and `require` can select a topic, group or workload.
+        return one.is_property && one.name == name &&
+               one.partition.topic == violation.partition.topic &&
+               one.subject.has_owner_of(violation.subject) &&
+               one.subject.client == violation.subject.client;
+    });
     if (known != violations_.end()) {
         known->count += violation.count;
         return;

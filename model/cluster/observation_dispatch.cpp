@@ -335,7 +335,7 @@ void Cluster::pass_event(Observation const& event)
     count_event(event, result_);
     parts_->steps.watches.see(event, names_);
     if (!parts_->properties.empty())
-        parts_->properties.see(event, names_);
+        parts_->properties.see(event, *this);
     if (parts_->ambushes.any())
         parts_->ambushes.see(event, names_, now());
 }

@@ -45,7 +45,7 @@ bool tracks_log_directories(Scenario const& scenario)
            scenario.has_external_workload() || scenario.storage.moves_added_later ||
            std::any_of(scenario.expect.metrics.begin(), scenario.expect.metrics.end(), measures) ||
            std::ranges::any_of(scenario.expect.never, [](Sometimes const& property) {
-               return uses_metric(property.when, "directory.");
+               return uses_metric(whole_condition(property), "directory.");
            });
 }
 

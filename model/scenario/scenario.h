@@ -571,6 +571,10 @@ struct Sometimes {
     std::int64_t min{1};
     Source source;
     bool optional{false};  // No run has to reach it.
+    // -- Only in `never`: `when` counts only if this does not follow it in time.
+    std::optional<Condition> follow_up{};
+    std::optional<sim::Duration> within{};
+    std::vector<std::string> match{};  // The fields that both must have in common.
 
     bool operator==(Sometimes const&) const = default;
 };

@@ -42,7 +42,7 @@ enum class FindingKind : std::uint8_t {
     inconclusive,
     internal_error,
     // -- Nothing went wrong in this run.
-    unreached,  // A step or a `sometimes` without effect; see never_reached().
+    unreached,  // A step, `sometimes` or deadline without effect; see never_reached().
     met,        // An expectation.
     note,
 };

@@ -27,18 +27,22 @@ int position_in_list(Finding const& finding)
 Finding doubt_of_unreached(Finding const& missed, std::size_t runs)
 {
     bool const is_condition = missed.source == Finding::Source::sometimes;
+    bool const is_property = missed.name == "nothing-checked";
     std::string const problem =
-        !is_condition
+        is_property ? missed.what + (runs == 1 ? "" : fmt::format(" in {} runs", runs))
+        : !is_condition
             ? missed.what + (runs == 1 ? "" : fmt::format(" (no effect in {} runs)", runs))
         : runs == 1
             ? "this `sometimes` condition was not reached"
             : fmt::format("this `sometimes` condition was not reached in any of the {} runs", runs);
     char const* const remedy =
-        is_condition ? R"(correct it, run more seeds, or add "optional": true)"
+        is_condition  ? R"(correct it, run more seeds, or add "optional": true)"
+        : is_property ? "correct its \"when\", add a step that causes it, or run more seeds"
         : missed.step
             ? R"(correct its trigger or target, run more seeds, or add "optional": true)"
             : "shorten the intervals of its faults, widen its window or budget, or remove it";
     std::string const label = is_condition             ? missed.name
+                              : is_property            ? "property " + missed.about()
                               : !missed.step           ? "chaos"
                               : missed.about().empty() ? fmt::format("step {}", *missed.step)
                                                        : "step " + missed.about();
@@ -96,7 +100,8 @@ bool misses_too(Findings const& run, Finding const& missed)
 {
     return std::ranges::any_of(run, [&](Finding const& other) {
         return other.kind == FindingKind::unreached && other.source == missed.source &&
-               other.step == missed.step && (other.is_notice() || other.name == missed.name);
+               other.step == missed.step &&
+               (other.is_notice() ? other.about() == missed.about() : other.name == missed.name);
     });
 }
 

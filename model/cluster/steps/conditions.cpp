@@ -134,6 +134,16 @@ std::optional<sim::Instant> ConditionState::due_after(sim::Instant time) const
     return next;
 }
 
+std::optional<sim::Instant> ConditionState::becomes_true_at(sim::Instant time,
+                                                            MetricSource const& metrics) const
+{
+    ConditionState future = *this;
+    for (auto due = future.due_after(time); due; due = future.due_after(*due))
+        if (future.became_true(*due, metrics))
+            return due;
+    return std::nullopt;
+}
+
 std::int64_t ConditionState::times_became_true(sim::Instant now, MetricSource const& metrics)
 {
     if (waits_for_event_)

@@ -57,6 +57,9 @@ public:
     bool holds(sim::Instant now, MetricSource const& metrics);
     // The first time after `time` at which a true comparison will have held for long enough.
     std::optional<sim::Instant> due_after(sim::Instant time) const;
+    // The time after `time` at which a `holds` makes it become true, if nothing changes.
+    std::optional<sim::Instant> becomes_true_at(sim::Instant time,
+                                                MetricSource const& metrics) const;
     std::vector<Leaf> const& leaves() const { return leaves_; }
     // True once each time the condition becomes the case; an event condition counts anew after
     // that. Where nothing but events can make it so, it is not looked at before one has.

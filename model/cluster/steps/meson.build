@@ -2,6 +2,7 @@ sources += files(
   'admin_steps.cpp',
   'conditions.cpp',
   'derived_events.cpp',
+  'obligations.cpp',
   'operator.cpp',
   'orders.cpp',
   'property_monitor.cpp',

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/check/verdicts.h"
 #include "model/cluster/cluster.h"
@@ -91,8 +92,50 @@ std::string comparison_text(MetricCondition comparison)
 
 std::string property_text(Sometimes const& entry)
 {
-    return sim::one_line(condition_text(entry.when)) +
-           (entry.min == 1 ? "" : fmt::format(", {} times", entry.min));
+    std::string text = condition_text(entry.when);
+    if (entry.follow_up)
+        text += fmt::format(", not followed by {} within {}", condition_text(*entry.follow_up),
+                            to_string(entry.within.value()));
+    if (!entry.match.empty())
+        text += fmt::format(" for the same {}", fmt::join(entry.match, " and "));
+    return sim::one_line(text) + (entry.min == 1 ? "" : fmt::format(", {} times", entry.min));
+}
+
+// " for partition orders-0, group billing"
+std::string obligation_key_text(Labels key)
+{
+    if (key.contains("partition")) {
+        key["partition"] = key.at("topic") + "-" + key.at("partition");
+        key.erase("topic");
+    }
+    std::string text;
+    for (auto const& [field, value] : key)
+        text += fmt::format("{} {} {}", text.empty() ? " for" : ",", field, value);
+    return text;
+}
+
+check::Violation missed_deadline(Sometimes const& entry, Obligation const& missed,
+                                 check::Moment now, Names const& names)
+{
+    std::string const trigger = condition_text(entry.when) + obligation_key_text(missed.key);
+    std::string const follow_up = condition_text(entry.follow_up.value());
+    check::Moment const deadline{missed.deadline, now.event};
+    check::Violation violation = check::violation_with_life(
+        {}, deadline, 1,
+        sim::one_line(fmt::format("{} at {} was not followed by {} within {}, by {}", trigger,
+                                  to_string(missed.opened.time), follow_up,
+                                  to_string(entry.within.value()), to_string(missed.deadline))),
+        {check::Proof{missed.opened, sim::one_line(trigger + " occurs")},
+         check::Proof{deadline, sim::one_line("the deadline passes without " + follow_up)}});
+    if (missed.key.contains("partition"))
+        violation.partition = {names.topic_id(missed.key.at("topic")),
+                               std::stoi(missed.key.at("partition"))};
+    if (missed.key.contains("group"))
+        violation.subject.group = missed.key.at("group");
+    for (std::uint32_t i = 0; missed.key.contains("client") && i < names.client_count(); ++i)
+        if (names.client(i) == missed.key.at("client"))
+            violation.subject.client = i;
+    return violation;
 }
 
 // The reason why this run could not have satisfied the part; empty if it could have.
@@ -123,19 +166,39 @@ std::string gap_in(Condition const& leaf, bool has_had_value, Cluster const& clu
     return obstacle ? "no real client took part, and " + obstacle->problem : "";
 }
 
+// As for `sometimes`, one seed in which `when` occurs is enough for a property with a follow-up.
+Finding untested_property(Sometimes const& entry, std::string const& gap)
+{
+    Finding notice =
+        Finding::doubt("nothing-checked", entry.name,
+                       fmt::format("{} had nothing to check: {}", entry.name, sim::one_line(gap)));
+    if (entry.follow_up) {
+        notice.kind = FindingKind::unreached;
+        notice.place = place_text(entry.source);
+    }
+    return notice;
+}
+
 }  // namespace
 
 PropertyMonitor::PropertyMonitor(std::vector<Sometimes> const& entries)
 {
-    for (Sometimes const& entry : entries)
+    for (Sometimes const& entry : entries) {
         watched_.push_back({&entry, ConditionState{entry.when, ConditionState::Truth::unknown},
                             std::vector<Change>(condition_leaves(entry.when).size())});
+        if (entry.follow_up)
+            watched_.back().obligations.emplace(entry);
+    }
 }
 
-void PropertyMonitor::see(Observation const& observation, Names const& names)
+void PropertyMonitor::see(Observation const& observation, Cluster const& cluster)
 {
     for (Watched& watched : watched_)
-        watched.condition.see(observation, names);
+        if (watched.obligations)
+            watched.obligations->see(observation, cluster.names(),
+                                     {cluster.now(), cluster.last().event.seq});
+        else
+            watched.condition.see(observation, cluster.names());
 }
 
 void PropertyMonitor::record_changes(Watched& watched, check::Moment now)
@@ -175,42 +238,83 @@ check::Violation PropertyMonitor::violation_of(Watched const& watched, check::Mo
                                       std::move(proofs));
 }
 
+std::optional<sim::Instant> PropertyMonitor::check_condition(Watched& watched, Cluster& cluster,
+                                                             check::Moment now)
+{
+    if (watched.condition.is_quiet()) {
+        record_changes(watched, now);
+        return std::nullopt;
+    }
+    Condition const& condition = watched.entry->when;
+    std::int64_t const times =
+        watched.condition.times_became_true(now.time, metrics_of_property(condition, cluster));
+    record_changes(watched, now);
+    watched.occurrences += times;
+    if (times != 0 && watched.is_broken()) {
+        check::Violation violation = violation_of(watched, now);
+        violation.count = static_cast<std::uint64_t>(
+            std::min(times, watched.occurrences - watched.entry->min + 1));
+        violation.partition = partition_of_violation(condition, cluster);
+        cluster.verdicts().property_violated(watched.entry->name, std::move(violation));
+    }
+    return watched.condition.due_after(now.time);
+}
+
+std::optional<sim::Instant> PropertyMonitor::check_obligations(Watched& watched, Cluster& cluster,
+                                                               check::Moment now)
+{
+    Sometimes const& entry = *watched.entry;
+    Obligations& obligations = watched.obligations.value();
+    if (obligations.has_metrics())
+        obligations.check_metrics(metrics_of_property(entry.when, cluster), cluster.metrics(), now);
+    for (Obligation const& missed : obligations.take_missed(now.time))
+        if (++watched.occurrences >= entry.min)
+            cluster.verdicts().property_violated(
+                entry.name, missed_deadline(entry, missed, now, cluster.names()));
+    return obligations.next_check(now.time);
+}
+
 void PropertyMonitor::check(Cluster& cluster, sim::Instant time)
 {
     check::Moment const now{time, cluster.last().event.seq};
     next_sample_.reset();
-    for (Watched& watched : watched_) {
-        if (watched.condition.is_quiet()) {
-            record_changes(watched, now);
-            continue;
-        }
-        Condition const& condition = watched.entry->when;
-        std::int64_t const times =
-            watched.condition.times_became_true(time, metrics_of_property(condition, cluster));
-        record_changes(watched, now);
-        watched.occurrences += times;
-        if (times != 0 && watched.is_broken()) {
-            check::Violation violation = violation_of(watched, now);
-            violation.count = static_cast<std::uint64_t>(
-                std::min(times, watched.occurrences - watched.entry->min + 1));
-            violation.partition = partition_of_violation(condition, cluster);
-            cluster.verdicts().property_violated(watched.entry->name, std::move(violation));
-        }
-        if (auto const due = watched.condition.due_after(time))
+    for (Watched& watched : watched_)
+        if (auto const due = watched.obligations ? check_obligations(watched, cluster, now)
+                                                 : check_condition(watched, cluster, now))
             next_sample_ = std::min(*due, next_sample_.value_or(*due));
-    }
 }
 
 std::optional<sim::Instant> PropertyMonitor::deadline_of(Watched const& watched,
                                                          Cluster const& cluster)
 {
-    if (watched.is_broken())
+    Sometimes const& entry = *watched.entry;
+    MetricSource const metrics = metrics_of_property(entry.when, cluster);
+    if (!watched.obligations)
+        return watched.occurrences + 1 == entry.min
+                   ? watched.condition.becomes_true_at(cluster.now(), metrics)
+                   : std::nullopt;
+    // A broken property still waits, because `allow` may accept only its earlier violations.
+    auto const& open = watched.obligations->open();
+    auto const trigger = watched.obligations->pending_trigger(cluster.now(), metrics);
+    if (watched.occurrences + std::ssize(open) + (trigger ? 1 : 0) < entry.min)
         return std::nullopt;
-    ConditionState future = watched.condition;
-    for (auto due = future.due_after(cluster.now()); due; due = future.due_after(*due))
-        if (future.became_true(*due, metrics_of_property(watched.entry->when, cluster)))
-            return watched.occurrences + 1 >= watched.entry->min ? due : std::nullopt;
-    return std::nullopt;
+    if (!open.empty())
+        return open.begin()->second.deadline;
+    return trigger.transform([&](sim::Instant at) { return at + entry.within.value(); });
+}
+
+std::string PropertyMonitor::gap_of(Watched const& watched, Cluster const& cluster,
+                                    Figures const& figures)
+{
+    if (watched.obligations)
+        return watched.obligations->opened() == 0 && !deadline_of(watched, cluster)
+                   ? condition_text(watched.entry->when) + " never occurred"
+                   : "";
+    std::string gap;
+    std::vector<Condition const*> const leaves = condition_leaves(watched.entry->when);
+    for (std::size_t i = 0; i < leaves.size() && !watched.is_broken() && gap.empty(); ++i)
+        gap = gap_in(*leaves[i], watched.changes[i].has_had_value, cluster, figures);
+    return gap;
 }
 
 void PropertyMonitor::add_pending_work(Cluster const& cluster, std::vector<PendingWork>& work) const
@@ -227,22 +331,19 @@ void PropertyMonitor::report(Cluster const& cluster, Figures const& figures,
 {
     for (Watched const& watched : watched_) {
         std::string const& name = watched.entry->name;
-        std::string gap;
-        std::vector<Condition const*> const leaves = condition_leaves(watched.entry->when);
-        for (std::size_t i = 0; i < leaves.size() && !watched.is_broken() && gap.empty(); ++i)
-            gap = gap_in(*leaves[i], watched.changes[i].has_had_value, cluster, figures);
+        std::string const gap = gap_of(watched, cluster, figures);
         auto const violations = static_cast<std::uint64_t>(
             std::max<std::int64_t>(watched.occurrences - watched.entry->min + 1, 0));
+        std::uint64_t const exercised =
+            watched.obligations ? watched.obligations->opened() : 1 + violations;
         result.properties.push_back({.name = name,
                                      .law = "never " + property_text(*watched.entry),
-                                     .exercised = gap.empty() ? 1 + violations : 0,
+                                     .exercised = gap.empty() ? exercised : 0,
                                      .violated = violations});
         if (!result.inconclusive_because.empty())
             continue;
         if (!gap.empty())
-            result.findings.push_back(Finding::doubt(
-                "nothing-checked", name,
-                fmt::format("{} had nothing to check: {}", name, sim::one_line(gap))));
+            result.findings.push_back(untested_property(*watched.entry, gap));
         else if (auto const deadline = deadline_of(watched, cluster))
             result.findings.push_back(Finding::doubt(
                 "property-undecided", name,

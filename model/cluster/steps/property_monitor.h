@@ -8,6 +8,7 @@
 #include "model/check/history.h"
 #include "model/cluster/outcome/pending_work.h"
 #include "model/cluster/steps/conditions.h"
+#include "model/cluster/steps/obligations.h"
 
 namespace odradek::kafka {
 
@@ -21,13 +22,13 @@ public:
     explicit PropertyMonitor(std::vector<Sometimes> const& entries);
 
     bool empty() const { return watched_.empty(); }
-    void see(Observation const& observation, Names const& names);
+    void see(Observation const& observation, Cluster const& cluster);
     // Reports the properties that are broken at that time. Call it after each change, and at
     // next_sample().
     void check(Cluster& cluster, sim::Instant time);
     std::optional<sim::Instant> next_sample() const { return next_sample_; }
 
-    // A run continues until each `holds` that is running has ended or expired.
+    // A run continues until each running `holds` and each open obligation is decided.
     void add_pending_work(Cluster const& cluster, std::vector<PendingWork>& work) const;
     // Lists the properties, with a notice for each one that the run has not decided.
     void report(Cluster const& cluster, Figures const& figures, RunResult& result) const;
@@ -43,14 +44,23 @@ private:
         Sometimes const* entry;
         ConditionState condition;
         std::vector<Change> changes;  // The latest one of each leaf.
-        std::int64_t occurrences{0};
+        std::int64_t occurrences{0};  // With a follow-up, those that have missed their deadline.
+        std::optional<Obligations> obligations{};  // With a follow-up, it replaces `condition`.
 
         bool is_broken() const { return occurrences >= entry->min; }
     };
 
     static void record_changes(Watched& watched, check::Moment now);
     static check::Violation violation_of(Watched const& watched, check::Moment now);
-    // The time at which the condition becomes true if nothing changes.
+    // Both return the time at which the property must be checked again.
+    static std::optional<sim::Instant> check_condition(Watched& watched, Cluster& cluster,
+                                                       check::Moment now);
+    static std::optional<sim::Instant> check_obligations(Watched& watched, Cluster& cluster,
+                                                         check::Moment now);
+    // The reason why the run has not tested the property; empty if it has.
+    static std::string gap_of(Watched const& watched, Cluster const& cluster,
+                              Figures const& figures);
+    // The time at which the property breaks, or misses a deadline, if nothing changes.
     static std::optional<sim::Instant> deadline_of(Watched const& watched, Cluster const& cluster);
 
     std::vector<Watched> watched_;

@@ -48,9 +48,10 @@ struct ConditionWalk {
             decoder.doubt(place, std::move(obstacle->problem), std::move(obstacle->remedy));
     }
 
-    void visit_entry(Condition const& condition, std::string const& entry) const
+    void visit_entry(Condition const& condition, std::string const& entry,
+                     char const* field = "/when") const
     {
-        if (Node const* const node = value_at(decoder.root(), entry + "/when"))
+        if (Node const* const node = value_at(decoder.root(), entry + field))
             visit(condition, *node, true);
     }
 };
@@ -63,8 +64,12 @@ void check_conditions(Decoder& decoder)
     if (decoder.has_errors())
         return;
     Scenario const& scenario = decoder.scenario();
-    for (Sometimes const& property : scenario.expect.never)
-        ConditionWalk{decoder, true}.visit_entry(property.when, property.source.pointer);
+    for (Sometimes const& property : scenario.expect.never) {
+        ConditionWalk const walk{decoder, true};
+        walk.visit_entry(property.when, property.source.pointer);
+        if (property.follow_up)
+            walk.visit_entry(*property.follow_up, property.source.pointer, "/notFollowedBy");
+    }
     for (Sometimes const& entry : scenario.expect.sometimes)
         if (!entry.optional)
             ConditionWalk{decoder}.visit_entry(entry.when, entry.source.pointer);

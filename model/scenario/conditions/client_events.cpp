@@ -14,6 +14,11 @@ bool fails_in_topic(ProduceError const& failure, WantedValue const& wanted, Name
                ? is_topic_named(failure.partition.topic, wanted.text, names)
                : failure.unknown_topic == wanted.text;
 }
+Texts failed_topic(ProduceError const& failure, Names const& names)
+{
+    return {failure.unknown_topic.empty() ? names.topic(failure.partition.topic)
+                                          : failure.unknown_topic};
+}
 std::int32_t failed_partition(ProduceError const& failure) { return failure.partition.partition; }
 
 Rows record_events()
@@ -38,6 +43,7 @@ Rows record_events()
                             "retry, or a send has failed inside the producer",
                             Need::producer, real | writes)
             .tested<fails_in_topic>("topic", "", Domain::topic)
+            .with_values<failed_topic>()
             .field<failed_partition>("partition", "", Domain::partition)
             .client()
             .error("REQUEST_TIMED_OUT for any timeout"),
@@ -112,7 +118,7 @@ Rows transaction_events()
 {
     using enum TransactionOutcome;
     auto const end = [](std::string_view name, std::string_view doc) {
-        return Event<TransactionEnded>(name, doc, Need::transactions, real).client();
+        return Event<TransactionEnded>(name, doc, Need::transactions, real).client().transaction();
     };
     auto const state_change = [](std::string_view name, std::string_view doc, Choices states) {
         return Event<TransactionStateChanged>(name, doc, Need::transactions)
@@ -124,18 +130,21 @@ Rows transaction_events()
         Event<TransactionBegan>("TransactionBegin", "a transaction has begun", Need::transactions,
                                 real)
             .client()
+            .transaction()
             .transactional_id(),
         Event<OffsetsInTransaction>("OffsetsInTransaction",
                                     "a producer has added consumer offsets to a transaction",
                                     Need::exactly_once_transform, real | reads)
             .partitions<&OffsetsInTransaction::offsets>()
             .client()
+            .transaction()
             .group()
             .generation(),
         Event<TransactionEnding>("TransactionEnding",
                                  "an application has started to commit or abort a transaction",
                                  Need::transactions, real)
             .client()
+            .transaction()
             .choice<requested_result>("result", "", {{"commit"}, {"abort"}}),
         end("TransactionCommitted",
             "an application has received confirmation that its transaction committed")

@@ -41,6 +41,22 @@ bool equals(Value const& value, WantedValue const& wanted)
         return wanted.number == value.value;
 }
 
+// The text that equals() accepts for the value.
+template <class Value>
+std::string field_text(Value const& value)
+{
+    if constexpr (std::integral<Value>)
+        return std::to_string(static_cast<std::int64_t>(value));
+    else if constexpr (std::convertible_to<Value, std::string_view>)
+        return std::string{std::string_view{value}};
+    else if constexpr (std::is_enum_v<Value>)
+        return std::string{to_string(value)};
+    else
+        return std::to_string(value.value);
+}
+
+using Texts = std::vector<std::string>;
+
 inline bool is_topic_named(TopicId id, std::string const& name, Names const& names)
 {
     return id.value < names.topics().size() && names.topics()[id.value] == name;
@@ -103,10 +119,20 @@ public:
         return *this;
     }
 
+    // Lets `match` use the field that was added last. `read` takes the observation and the names.
+    template <auto read>
+    Event& with_values()
+    {
+        row_.fields.back().values = [](Observation const& observation, Names const& names) {
+            return read(get<Observed>(observation), names);
+        };
+        return *this;
+    }
+
     template <auto read>
     Event& field(std::string_view name, std::string_view doc, Domain domain = Domain::number)
     {
-        return tested<has_value<read>>(name, doc, domain);
+        return tested<has_value<read>>(name, doc, domain).template with_values<value_of<read>>();
     }
 
     template <auto read>
@@ -128,14 +154,17 @@ public:
     Event& partition(Domain topics = Domain::topic)
     {
         return tested<has_topic>("topic", "", topics)
-            .template tested<has_partition>("partition", "", Domain::partition);
+            .template with_values<topic_of>()
+            .template field<partition_number>("partition", "", Domain::partition);
     }
     // The event matches if one entry of the list has both the topic and the number.
     template <auto list>
     Event& partitions()
     {
         return tested<lists_topic<list>>("topic", "", Domain::topic)
-            .template tested<lists_partition<list>>("partition", "", Domain::partition);
+            .template with_values<topics_in<list>>()
+            .template tested<lists_partition<list>>("partition", "", Domain::partition)
+            .template with_values<numbers_in<list>>();
     }
     Event& broker(std::string_view doc = "")
     {
@@ -151,7 +180,7 @@ public:
     Event& voter() { return node(Domain::voter).template field<&Observed::epoch>("epoch", ""); }
     Event& client(Domain domain = Domain::client)
     {
-        return tested<has_client>("client", "", domain);
+        return tested<has_client>("client", "", domain).template with_values<client_of>();
     }
     Event& group() { return field<&Observed::group>("group", "", Domain::group); }
     Event& generation()
@@ -161,6 +190,10 @@ public:
     Event& error(std::string_view doc = "")
     {
         return field<&Observed::error>("error", doc, Domain::error);
+    }
+    Event& transaction()
+    {
+        return field<&Observed::number>("transaction", "its number in the client, from 0");
     }
     Event& transactional_id()
     {
@@ -177,10 +210,9 @@ private:
     {
         return is_topic_named(event.partition.topic, wanted.text, names);
     }
-    static bool has_partition(Observed const& event, WantedValue const& wanted,
-                              Names const& /*names*/)
+    static std::int32_t partition_number(Observed const& event)
     {
-        return wanted.number == event.partition.partition;
+        return event.partition.partition;
     }
     template <auto list>
     static bool lists_topic(Observed const& event, WantedValue const& wanted, Names const& names)
@@ -204,6 +236,36 @@ private:
         return names.client(event.client) == wanted.text;
     }
     static BrokerId node_id(Observed const& event) { return event.node.id; }
+
+    template <auto read>
+    static Texts value_of(Observed const& event, Names const& /*names*/)
+    {
+        return {field_text(std::invoke(read, event))};
+    }
+    static Texts topic_of(Observed const& event, Names const& names)
+    {
+        return {names.topic(event.partition.topic)};
+    }
+    static Texts client_of(Observed const& event, Names const& names)
+    {
+        return {names.client(event.client)};
+    }
+    template <auto list>
+    static Texts topics_in(Observed const& event, Names const& names)
+    {
+        Texts topics;
+        for (auto const& entry : event.*list)
+            topics.push_back(names.topic(partition_in(entry).topic));
+        return topics;
+    }
+    template <auto list>
+    static Texts numbers_in(Observed const& event, Names const& /*names*/)
+    {
+        Texts numbers;
+        for (auto const& entry : event.*list)
+            numbers.push_back(std::to_string(partition_in(entry).partition));
+        return numbers;
+    }
 
     EventRow row_;
 };

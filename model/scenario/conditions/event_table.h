@@ -56,6 +56,8 @@ struct EventField {
     std::string_view doc;
     Domain domain{};
     bool (*matches)(Observation const&, WantedValue const&, Names const&){nullptr};
+    // Its value as text, or one for each partition that the event lists. Null if it has none.
+    std::vector<std::string> (*values)(Observation const&, Names const&){nullptr};
     std::vector<Choice> choices{};
     Need need{Need::nothing};  // Beyond that of its event.
 };

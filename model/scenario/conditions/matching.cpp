@@ -32,4 +32,31 @@ bool EventMatcher::matches(Observation const& observation, Names const& names) c
            });
 }
 
+std::vector<Labels> EventMatcher::keys(Observation const& observation, Names const& names,
+                                       std::vector<std::string> const& fields) const
+{
+    // One value applies to every key. Otherwise, the values are those of the listed partitions.
+    std::vector<Labels> keys(1);
+    for (std::string const& name : fields) {
+        std::vector<std::string> const values = row_->field(name)->values(observation, names);
+        if (values.size() != 1 && keys.size() == 1)
+            keys.assign(values.size(), Labels{keys.front()});
+        for (std::size_t i = 0; i < keys.size(); ++i)
+            keys[i][name] = values.at(values.size() == 1 ? 0 : i);
+    }
+    if (keys.size() <= 1)
+        return keys;
+    std::vector<bool> is_selected(keys.size(), true);
+    for (auto const& [field, wanted] : where_)
+        if (field->values != nullptr)
+            if (auto const values = field->values(observation, names); values.size() > 1)
+                for (std::size_t i = 0; i < keys.size(); ++i)
+                    is_selected[i] = is_selected[i] && values.at(i) == wanted.text;
+    std::vector<Labels> selected;
+    for (std::size_t i = 0; i < keys.size(); ++i)
+        if (is_selected[i])
+            selected.push_back(std::move(keys[i]));
+    return selected;
+}
+
 }  // namespace odradek::kafka

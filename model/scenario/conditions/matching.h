@@ -21,6 +21,10 @@ public:
     explicit EventMatcher(EventCondition const& condition);
 
     bool matches(Observation const& observation, Names const& names) const;
+    // The values of these fields in an observation that matches. An event that lists partitions
+    // has one key for each that the condition selects.
+    std::vector<Labels> keys(Observation const& observation, Names const& names,
+                             std::vector<std::string> const& fields) const;
     // Observation::index() of the observations that can match.
     std::uint32_t kind() const { return row_->kind; }
 

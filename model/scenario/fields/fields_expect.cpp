@@ -9,6 +9,7 @@
 #include "model/base/config/keys.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/named_subject.h"
+#include "model/scenario/properties/check_follow_up.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
 #include "sim/trace/one_line.h"
@@ -278,15 +279,33 @@ constexpr Shape sometimes_shape =
 constexpr std::array never_fields{
     field<&Sometimes::name>("name", "Name of the property, under which reports show a violation.")
         .needed("give the property a descriptive name"),
-    field<&Sometimes::when>("when", "Condition that must never become true.")
+    field<&Sometimes::when>(
+        "when", "Condition that must never become true, unless `notFollowedBy` follows it.")
         .needed("for example, { \"event\": \"UncleanLeaderElected\" }"),
-    field<&Sometimes::min>(
-        "min", "Number of times that the condition must become true to break the property.")
+    field<&Sometimes::follow_up>("notFollowedBy",
+                                 "Condition that must become true after each occurrence of `when`, "
+                                 "by the deadline in `within`."),
+    field<&Sometimes::within>(
+        "within",
+        "Time from an occurrence of `when` to its deadline. Required with `notFollowedBy`."),
+    field<&Sometimes::match>(
+        "match", "Event fields that must have the same value in `when` and `notFollowedBy`, such "
+                 "as [\"partition\"], [\"group\"] or [\"transaction\"].")
+        .quiet(),
+    field<&Sometimes::min>("min", "Number of times that the condition must become true, or miss "
+                                  "its deadline, to break the property.")
         .from(1),
 };
 
+bool check_never(Decoder& decoder, Fields& fields, Sometimes& property)
+{
+    return check_sometimes(decoder, fields, property) && check_follow_up(decoder, fields, property);
+}
+
 constexpr Shape never_shape =
-    shape<Sometimes, check_sometimes>("an entry of \"never\"", never_fields);
+    shape<Sometimes, check_never>("an entry of \"never\"", never_fields)
+        .schema(R"({"dependencies": {"notFollowedBy": ["within"], "within": ["notFollowedBy"],
+    "match": ["notFollowedBy"]}})");
 
 // -- Bounds of metrics: { "metric": "produce.ack.latency", "p99": { "max": "15s" } }
 
@@ -428,8 +447,9 @@ constexpr std::array expect_fields{
         "sometimes", "Conditions that must become true with at least one seed. Use them to verify "
                      "that the scenario reaches the situation it is meant to test.")
         .as(sometimes_shape),
-    field<&Expect::never>("never", "Your own properties: conditions that must not become true in "
-                                   "any run. With \"holds\", a condition states a deadline.")
+    field<&Expect::never>(
+        "never", "Your own properties: conditions that must not become true in "
+                 "any run. With \"holds\" or \"notFollowedBy\", an entry states a deadline.")
         .as(never_shape)
         .quiet(),
     field<&Expect::metrics>("metrics", "Bounds on metrics such as latency and unavailability.")

@@ -46,6 +46,20 @@ std::vector<std::pair<std::string, std::string>> condition_labels(Condition cons
     return all;
 }
 
+Condition whole_condition(Sometimes const& property)
+{
+    return property.follow_up ? Condition{AllOf{{property.when, *property.follow_up}}}
+                              : property.when;
+}
+
+std::vector<std::string> match_key_fields(std::vector<std::string> match)
+{
+    for (auto const& [field, scope] : {std::pair{"partition", "topic"}, {"transaction", "client"}})
+        if (std::ranges::contains(match, field) && !std::ranges::contains(match, scope))
+            match.emplace_back(scope);
+    return match;
+}
+
 void remove_properties(Expect& expect, std::function<bool(Sometimes const&)> const& is_removed)
 {
     for (Sometimes const& property : std::exchange(expect.never, {})) {

@@ -19,6 +19,11 @@ std::vector<Condition const*> condition_leaves(Condition const& condition);
 // The `labels` of its metrics and the `where` of its events.
 std::vector<std::pair<std::string, std::string>> condition_labels(Condition const& condition);
 
+// A condition with all events and metrics of the property: `when` and its follow-up.
+Condition whole_condition(Sometimes const& property);
+// The fields of `match`, with the topic of a partition and the client of a transaction.
+std::vector<std::string> match_key_fields(std::vector<std::string> match);
+
 // Also removes the entries of `expect` that allow or require them.
 void remove_properties(Expect& expect, std::function<bool(Sometimes const&)> const& is_removed);
 

@@ -160,7 +160,7 @@ bool is_about_replicas(kafka::Condition const& condition)
 void check_property_reduction(Baseline& baseline)
 {
     for (kafka::Sometimes const& property : baseline.scenario.expect.never)
-        if (property.min != 1 || !is_about_replicas(property.when))
+        if (property.min != 1 || property.follow_up || !is_about_replicas(property.when))
             baseline.gaps.push_back(fmt::format(
                 "the property {} cannot be verified with one partition and reduced traffic; check "
                 "it with `odradek assess`, and run explore with --set '/expect/never=[]'",

@@ -163,9 +163,9 @@ void remove_dangling_references(kafka::Scenario& scenario, std::string const& to
                (!bound.labels.empty() && bound.labels != kafka::Labels{{"topic", topic}});
     });
     kafka::remove_properties(scenario.expect, [&](kafka::Sometimes const& property) {
-        return std::ranges::any_of(kafka::condition_labels(property.when), [&](auto const& label) {
-            return label.first != "topic" || label.second != topic;
-        });
+        return std::ranges::any_of(
+            kafka::condition_labels(kafka::whole_condition(property)),
+            [&](auto const& label) { return label.first != "topic" || label.second != topic; });
     });
     for (kafka::LinkRule& link : scenario.network.links)
         for (kafka::Selector* const side : {&link.from, &link.to})
@@ -385,7 +385,7 @@ Subject reduce(Subject const& full)
 std::string settings_key(kafka::Scenario const& scenario, std::string const& topic)
 {
     auto const names_topic = [&](kafka::Sometimes const& property) {
-        return std::ranges::count(kafka::condition_labels(property.when),
+        return std::ranges::count(kafka::condition_labels(kafka::whole_condition(property)),
                                   std::pair<std::string, std::string>{"topic", topic}) != 0;
     };
     bool const has_own_expectations =

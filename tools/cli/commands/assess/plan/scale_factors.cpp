@@ -261,7 +261,7 @@ bool can_scale_records(kafka::Scenario const& scenario)
                !std::holds_alternative<kafka::CreateTopicDetails>(step.action.with);
     };
     return std::ranges::all_of(expect.metrics, kafka::is_outage) &&
-           std::ranges::all_of(expect.never, counts_no_records, &kafka::Sometimes::when) &&
+           std::ranges::all_of(expect.never, counts_no_records, kafka::whole_condition) &&
            std::ranges::none_of(expect.allow, has_count) &&
            std::ranges::none_of(expect.allow_causes, has_count) &&
            std::ranges::all_of(scenario.timeline, is_neutral) &&

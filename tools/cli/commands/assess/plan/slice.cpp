@@ -116,9 +116,9 @@ void remove_references(TopicNames const& kept, kafka::Scenario& scenario)
                });
     });
     kafka::remove_properties(expect, [&](kafka::Sometimes const& property) {
-        return std::ranges::any_of(kafka::condition_labels(property.when), [&](auto const& label) {
-            return is_removed(label.first, label.second);
-        });
+        return std::ranges::any_of(
+            kafka::condition_labels(kafka::whole_condition(property)),
+            [&](auto const& label) { return is_removed(label.first, label.second); });
     });
     expect.allow.push_back(
         {.violation = "nothing-checked", .because = "the other topics and clients were removed"});
