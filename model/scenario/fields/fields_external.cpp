@@ -12,6 +12,7 @@
 #include "model/scenario/decoder.h"
 #include "model/scenario/fields/served_shapes.h"
 #include "model/scenario/sections/details.h"
+#include "model/scenario/sections/simulated_apis.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
 
@@ -167,31 +168,10 @@ constexpr std::array drop_fields{
 
 void check_simulated_api(Decoder& decoder, Node const& node, std::string const& api)
 {
-    static std::vector<std::string_view> const sent{"Produce",
-                                                    "InitProducerId",
-                                                    "AddPartitionsToTxn",
-                                                    "AddOffsetsToTxn",
-                                                    "TxnOffsetCommit",
-                                                    "EndTxn",
-                                                    "Fetch",
-                                                    "ListOffsets",
-                                                    "OffsetForLeaderEpoch",
-                                                    "Metadata",
-                                                    "FindCoordinator",
-                                                    "JoinGroup",
-                                                    "SyncGroup",
-                                                    "Heartbeat",
-                                                    "LeaveGroup",
-                                                    "ConsumerGroupHeartbeat",
-                                                    "OffsetCommit",
-                                                    "OffsetFetch",
-                                                    "ShareGroupHeartbeat",
-                                                    "ShareFetch",
-                                                    "ShareAcknowledge"};
     if (!decoder.scenario().has_external_workload() && !decoder.options().real_clients &&
-        !std::ranges::contains(sent, api))
+        !std::ranges::contains(simulated_apis, api))
         decoder.error(node, fmt::format("simulated clients send no {} requests", api),
-                      fmt::format("they send {}", fmt::join(sent, ", ")));
+                      fmt::format("they send {}", fmt::join(simulated_apis, ", ")));
 }
 
 bool check_drop(Decoder& decoder, Fields& fields, DropDetails& details)

@@ -192,11 +192,11 @@ ExitCode run_beside_real(RunArguments const& arguments)
     KafkaHome const kafka = prepare_kafka(arguments.real);
     comparison.release = kafka.release;
     SeedRange seeds = baseline_seeds(arguments, *scenario);
-    if (depends_on_requests(*scenario)) {
+    if (needs_real_clients(*scenario)) {
         seeds.count = 0;
         if (!arguments.quiet)
-            fmt::print(stderr, "odradek: nothing is simulated, because faults at a chosen request "
-                               "need real clients\n");
+            fmt::print(stderr, "odradek: nothing is simulated, because a step needs a request of "
+                               "a real client\n");
     }
     comparison.simulated = simulate_baseline(scenario, seeds, arguments);
     if (interrupted_flag())

@@ -121,9 +121,8 @@ RealRun run_real_attempt(std::shared_ptr<kafka::Scenario const> const& scenario,
 {
     constexpr std::uint64_t baseline_seeds = 10;
     try {
-        auto const baseline =
-            simulate_seeds(scenario, seed, depends_on_requests(*scenario) ? 0 : baseline_seeds,
-                           [](std::size_t) {});
+        auto const baseline = simulate_seeds(
+            scenario, seed, needs_real_clients(*scenario) ? 0 : baseline_seeds, [](std::size_t) {});
         if (!interrupted_flag())
             return run_for_real(scenario, kafka, options, baseline);
     } catch (UserError const&) {

@@ -7,6 +7,7 @@
 #include "model/base/protocol/transaction_state.h"
 #include "model/kafka/coordinator/internal_topic.h"
 #include "model/scenario/conditions/event_table.h"
+#include "model/scenario/sections/simulated_apis.h"
 
 namespace odradek::cli {
 
@@ -101,8 +102,17 @@ static bool awaits_request(kafka::Condition const& condition)
 
 bool depends_on_requests(kafka::Scenario const& scenario)
 {
-    auto const drops = [](kafka::Action const* action) {
-        return std::holds_alternative<kafka::DropDetails>(action->with);
+    return needs_real_clients(scenario) ||
+           std::ranges::any_of(all_actions(scenario), [](kafka::Action const* action) {
+               return std::holds_alternative<kafka::DropDetails>(action->with);
+           });
+}
+
+bool needs_real_clients(kafka::Scenario const& scenario)
+{
+    auto const drops_other_api = [](kafka::Action const* action) {
+        auto const* const drop = std::get_if<kafka::DropDetails>(&action->with);
+        return drop != nullptr && !std::ranges::contains(kafka::simulated_apis, drop->api);
     };
     auto const step_awaits = [](kafka::Step const& step) {
         auto const* const when = std::get_if<kafka::When>(&step.trigger);
@@ -111,7 +121,7 @@ bool depends_on_requests(kafka::Scenario const& scenario)
     auto const fault_awaits = [](kafka::Fault const& fault) {
         return fault.when && awaits_request(*fault.when);
     };
-    return std::ranges::any_of(all_actions(scenario), drops) ||
+    return std::ranges::any_of(all_actions(scenario), drops_other_api) ||
            std::ranges::any_of(scenario.timeline, step_awaits) ||
            (scenario.chaos && std::ranges::any_of(scenario.chaos->faults, fault_awaits));
 }

@@ -22,6 +22,8 @@ namespace odradek::cli {
 std::vector<kafka::Action const*> all_actions(kafka::Scenario const& scenario);
 // Whether a fault drops a request or a response, or waits for one.
 bool depends_on_requests(kafka::Scenario const& scenario);
+// Whether a step waits for a request, or drops one that no simulated client sends.
+bool needs_real_clients(kafka::Scenario const& scenario);
 
 class ProcessRoster {
 public:

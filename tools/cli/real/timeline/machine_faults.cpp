@@ -24,9 +24,19 @@ kafka::RequestFaults::Effect MachineFaults::on_message(RelayedMessage const& mes
     auto const client = caller ? roster_.roster().client_number(*caller) : std::nullopt;
     if (!client || !server)
         return Effect::none;
+    // A real client sends its name as its client.id. The scenario's ID selects it too, unless a
+    // transform has two, whose connections look the same.
+    kafka::Workload const& workload =
+        roster_.situation().workload(roster_.roster().plans()[*client]);
+    std::string const id =
+        workload.producer_id() == workload.consumer_id() ? workload.producer_id() : "";
     Effect const effect =
         requests_.fire(message.is_response ? kafka::Verb::drop_response : kafka::Verb::drop_request,
-                       {*caller, *server, message.api, message.caller});
+                       {.client = *caller,
+                        .server = *server,
+                        .api = message.api,
+                        .client_id = id,
+                        .client_name = message.caller});
     if (effect == Effect::none || message.is_response)
         messages_.emplace_back(kafka::ExternalRequest{roster_.roster().broker_id(*server), *client,
                                                       std::string(message.api), message.caller,
