@@ -157,6 +157,9 @@ std::optional<sim::Instant> Obligations::next_check(sim::Instant time) const
         consider(open_.begin()->second.deadline + sim::Duration{1});
     if (!has_metrics_)
         return next;
+    // A metric can change without an observation, so it is read once more at the deadline.
+    if (!open_.empty() && time < open_.begin()->second.deadline)
+        consider(open_.begin()->second.deadline);
     for (auto const& [key, trigger] : triggers_)
         consider(trigger.due_after(time));
     for (auto const& [key, all] : waiting_)
