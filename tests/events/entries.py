@@ -22,6 +22,7 @@ VALUES = {
     "directory": [0, 1, 99],
     "epoch": [*range(6), 9999],
     "generation": [*range(6), 9999],
+    "transaction": [*range(12), 9999],
     "error": [
         "NONE",
         "REQUEST_TIMED_OUT",

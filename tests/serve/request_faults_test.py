@@ -81,5 +81,18 @@ class RequestFaults(unittest.TestCase):
         self.assertIn("step-refused", [one["name"] for one in only_run(result)["notices"]])
 
 
+class BesideSimulatedClients(unittest.TestCase):
+    def test_a_simulated_client_is_affected_only_if_the_step_names_it(self):
+        workloads = {"shop": {"type": "producer", "topic": "orders", "rate": "200/s"}}
+        with Server(SCENARIO | {"workloads": workloads}) as server:
+            server.step("drop-response", details={"api": "Produce"})
+            server.step("drop-response", "broker:1", {"api": "Produce"})
+            server.step("drop-response", "client:shop", {"api": "Produce"})
+            server.step("drop-response", details={"api": "Produce", "clientId": "shop"})
+            self.assertTrue(server.control("/v1/wait", {"until": "step-fired"})["met"])
+            steps = server.control("/v1/steps")["steps"]
+            self.assertEqual([step["fired"] for step in steps], [0, 0, 1, 1])
+
+
 if __name__ == "__main__":
     unittest.main()
