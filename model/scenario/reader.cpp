@@ -12,16 +12,15 @@
 #include "model/scenario/input/leave_out.h"
 #include "model/scenario/input/other_format.h"
 #include "model/scenario/input/passwords.h"
+#include "model/scenario/input/variants.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
-#include "sim/trace/one_line.h"
 
 namespace odradek::kafka {
 
 namespace {
 
 constexpr int deepest_extends = 8;
-constexpr std::size_t variants_max = 10'000;
 
 // "dir/file.json" and "../base.json" into "dir/../base.json".
 std::string beside(std::string_view file, std::string const& path)
@@ -68,7 +67,7 @@ public:
         if (!base)
             return std::nullopt;
         std::erase_if(root->members, [](Member const& m) { return m.name == "extends"; });
-        return merge_patch(std::move(*base), *root);
+        return extended_scenario(std::move(*base), *root);
     }
 
     Assumptions assumptions;
@@ -141,57 +140,6 @@ void apply_set(Node& root, std::string const& argument, Diagnostics& diagnostics
             "each segment of the pointer must name an object field or an array element");
 }
 
-struct Axis {
-    std::string pointer;
-    std::string name;
-    std::vector<Node> values;
-};
-
-std::vector<Axis> read_sweep(Node const& root, Diagnostics& diagnostics)
-{
-    std::vector<Axis> axes;
-    Member const* const sweep = root.member("sweep");
-    if (sweep == nullptr)
-        return axes;
-    if (sweep->value.kind != Node::Kind::object) {
-        diagnostics.error(
-            sweep->value.place, "/sweep",
-            fmt::format("sweep must be an object, not {}", kind_name(sweep->value.kind)),
-            "for example, { \"/run/kafka\": [\"3.9\", \"4.0\"] }");
-        return axes;
-    }
-    std::size_t variants = 1;
-    for (Member const& member : sweep->value.members) {
-        auto const steps = pointer_steps(member.name);
-        if (!steps || steps->empty()) {
-            diagnostics.error(member.place, member.value.pointer,
-                              fmt::format("\"{}\" is not a JSON pointer", member.name),
-                              "start it with a slash, as in \"/run/kafka\"");
-            continue;
-        }
-        if (value_at(root, member.name) == nullptr) {
-            diagnostics.error(member.place, member.value.pointer,
-                              fmt::format("the scenario has no value at {}", member.name),
-                              "add the field to the scenario first, because a sweep only replaces "
-                              "existing values");
-            continue;
-        }
-        if (member.value.kind != Node::Kind::array || member.value.items.empty()) {
-            diagnostics.error(member.value.place, member.value.pointer,
-                              "a sweep needs an array of values");
-            continue;
-        }
-        axes.push_back({member.name, steps->back(), member.value.items});
-        variants = std::min(variants, variants_max + 1) * member.value.items.size();
-        if (variants > variants_max) {
-            diagnostics.error(member.place, member.value.pointer,
-                              fmt::format("this sweep has more than {} variants", variants_max));
-            return {};
-        }
-    }
-    return axes;
-}
-
 // Puts the flaw of an exhibit into the file. Of the file as it is only the exhibits are looked at;
 // what else is wrong with it shows when the result is read.
 void apply_exhibit(Node& root, ReadOptions const& options, Diagnostics& diagnostics)
@@ -230,38 +178,6 @@ void apply_exhibit(Node& root, ReadOptions const& options, Diagnostics& diagnost
     std::erase_if(root.members,
                   [](Member const& m) { return m.name == "exhibit" || m.name == "sweep"; });
     assign_pointers(root, "");
-}
-
-std::string text_of(Node const& value)
-{
-    return sim::one_line(value.kind == Node::Kind::string ? value.text : to_json_text(value));
-}
-
-// How a variant is told from the others: "acks=1". One that replaces a whole object is named by the
-// first member that not all of them have, as deep inside as there is one.
-std::string name_of(std::string const& name, std::vector<Node const*> const& all, Node const& value)
-{
-    for (Member const& member : value.members) {
-        std::vector<Node const*> same;
-        for (Node const* const other : all)
-            if (Member const* const its = other->member(member.name))
-                same.push_back(&its->value);
-        bool const is_alike = same.size() == all.size() &&
-                              std::all_of(same.begin(), same.end(), [&](Node const* its) {
-                                  return text_of(*its) == text_of(member.value);
-                              });
-        if (!is_alike)
-            return name_of(member.name, same, member.value);
-    }
-    return fmt::format("{}={}", name, text_of(value));
-}
-
-std::string name_of(Axis const& axis, Node const& value)
-{
-    std::vector<Node const*> all;
-    for (Node const& one : axis.values)
-        all.push_back(&one);
-    return name_of(axis.name, all, value);
 }
 
 }  // namespace
@@ -312,19 +228,15 @@ ReadResult read_scenario(std::string_view text, std::string_view file_name,
         result.names_kafka = run != nullptr && run->value.member("kafka") != nullptr;
         if (options.of_saved_run)
             leave_out_unknown(*root, file_name, options, diagnostics);
-        std::vector<Axis> const axes = read_sweep(*root, diagnostics);
-        std::vector<std::size_t> at(axes.size(), 0);
+        Variants const variants{*root, diagnostics};
         IgnoredInput shared;
         diagnostics.append_doubts(0, shared.texts);
-        while (true) {
+        for (std::size_t number = 0; number < variants.size(); ++number) {
             std::size_t const known = diagnostics.size();
-            Node variant = *root;
+            Node variant = variants.tree(number, *root, diagnostics);
             std::string name = options.exhibit + (options.with_fix ? "-fixed" : "");
-            for (std::size_t i = 0; i < axes.size(); ++i) {
-                Node const& value = axes[i].values[at[i]];
-                put_value(variant, axes[i].pointer, value);
-                name += (name.empty() ? "" : ",") + name_of(axes[i], value);
-            }
+            if (std::string const& own = variants.name(number); !own.empty())
+                name += (name.empty() ? "" : ",") + own;
             add_registry_defaults(variant, options.served || options.with_programs);
             put_profile(variant, diagnostics);
             add_program_defaults(variant, options.with_programs);
@@ -337,12 +249,6 @@ ReadResult read_scenario(std::string_view text, std::string_view file_name,
             scenario.ignored = shared;
             diagnostics.append_doubts(known, scenario.ignored.texts);
             result.variants.push_back(std::move(scenario));
-            // The next combination, the last axis turning fastest.
-            std::size_t axis = axes.size();
-            while (axis > 0 && ++at[axis - 1] == axes[axis - 1].values.size())
-                at[--axis] = 0;
-            if (axis == 0)
-                break;
         }
     }
     result.diagnostics = diagnostics.sorted();

@@ -9,6 +9,7 @@
 #include "model/base/config/keys.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/named_subject.h"
+#include "model/scenario/input/variants.h"
 #include "model/scenario/properties/check_follow_up.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
@@ -80,6 +81,10 @@ bool applies_to_variant(Decoder& decoder, Node const& only_if_node)
     for (Member const& member : only_if_node.members) {
         auto const wanted = decoder.scalar_text(member.value);
         Node const* const found = value_at(decoder.root(), member.name);
+        if (found == nullptr && is_in_other_variants(decoder.root(), member.name)) {
+            matches = false;
+            continue;
+        }
         if (found == nullptr) {
             decoder.key_error(
                 member, fmt::format("the scenario has no value at {}", member.name),

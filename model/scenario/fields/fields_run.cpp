@@ -22,8 +22,9 @@ Node never_written(FieldRow const&, void const*) { return {}; }
 
 constexpr FieldType schema_path{skip_preprocessed_field, never_written, R"({"type": "string"})"};
 constexpr FieldType sweep_axes{skip_preprocessed_field, never_written,
-                               R"({"type": "object", "propertyNames": {"pattern": "^/"},
-                              "additionalProperties": {"type": "array", "minItems": 1}})"};
+                               R"json({"type": "object", "propertyNames": {"pattern": "^(/|$)"},
+    "additionalProperties": {"type": ["array", "object"],
+                             "minItems": 1, "minProperties": 1}})json"};
 
 bool read_format(Decoder& decoder, Node const& node, FieldRow const&, void*)
 {
@@ -72,8 +73,8 @@ constexpr std::array scenario_fields{
             "JSON merge patch (RFC 7396).",
             schema_path),
     several("sweep",
-            "Map from JSON pointers to arrays of values. Each combination of values is run as a "
-            "separate variant of the scenario.",
+            "Map from JSON pointers to arrays of values, or to objects that map names to JSON "
+            "merge patches. Each combination is run as a separate variant of the scenario.",
             sweep_axes),
     several("version", "Version of the scenario format. Must be 1.", format_version)
         .needed("add \"version\": 1"),

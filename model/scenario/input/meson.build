@@ -6,4 +6,5 @@ sources += files(
   'passwords.cpp',
   'types.cpp',
   'values.cpp',
+  'variants.cpp',
 )

@@ -87,11 +87,16 @@ bool hide_passwords_below(Node& node, std::string const& pointer)
     bool changed = false;
     for (Node& item : node.items)
         changed = hide_passwords_below(item, pointer) || changed;
-    for (Member& member : node.members)  // The keys of `sweep` are pointers.
-        changed =
-            hide_passwords_below(member.value,
-                                 pointer == "/sweep" ? member.name : pointer + "/" + member.name) ||
-            changed;
+    for (Member& member : node.members) {
+        // The keys of `sweep` are pointers, and the keys below them name variants.
+        if (pointer != "/sweep")
+            changed = hide_passwords_below(member.value, pointer + "/" + member.name) || changed;
+        else if (member.value.kind != Node::Kind::object)
+            changed = hide_passwords_below(member.value, member.name) || changed;
+        else
+            for (Member& variant : member.value.members)
+                changed = hide_passwords_below(variant.value, member.name) || changed;
+    }
     return changed;
 }
 
@@ -220,7 +225,9 @@ std::string mask_passwords(std::string_view text)
                 masked[at] = text[at] == '\n' ? '\n' : '*';
         } else if (is_quoted || text[at] == ':') {
             at = text.find_first_not_of(": \t\r\n", at);
-            if (at < text.size())
+            if (at < text.size() && text[at] == '{' && begin > 0 && text[begin - 1] == '/')
+                mask_user_shorthands(masked, at);  // Named variants of the password.
+            else if (at < text.size())
                 at = mask_password_value(masked, at);
         }
     }
