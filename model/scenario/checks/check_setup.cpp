@@ -2,11 +2,13 @@
 // that cannot be created, groups without a coordinator, and records that no log accepts.
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "model/base/config/check_storage.h"
 #include "model/base/config/server_config.h"
+#include "model/scenario/conditions/needs.h"
 #include "model/scenario/decoder.h"
 
 namespace odradek::kafka {
@@ -22,6 +24,47 @@ std::string metric_name(std::string topic)
 {
     std::replace(topic.begin(), topic.end(), '.', '_');
     return topic;
+}
+
+// Static members that run at the same time need distinct IDs within their group.
+void check_instance_ids(Decoder& decoder)
+{
+    constexpr char const* key = "group.instance.id";
+    std::map<std::pair<std::string, std::string>, Workload const*> owners;  // By group and ID.
+    for (Workload const& workload : decoder.scenario().workloads) {
+        auto const* const reader = std::get_if<ReaderWorkload>(&workload.is);
+        auto const* const transform = std::get_if<TransformWorkload>(&workload.is);
+        ConfigMap const* const config = reader != nullptr      ? &reader->config
+                                        : transform != nullptr ? &transform->consumer_config
+                                                               : nullptr;
+        Node const* const at = value_at(decoder.root(), workload.source.pointer);
+        if (config == nullptr || !config->contains(key) || at == nullptr)
+            continue;
+        Node const* place = at;
+        for (Member const& field : at->members)
+            if (Member const* const given = field.value.member(key))
+                place = &given->value;
+        std::string const& id = config->at(key);
+        for (std::int32_t member = 0; member < workload.count + workload.later; ++member) {
+            Workload const* const other = std::exchange(
+                owners[{group_id_of(workload), with_member_number(id, member)}], &workload);
+            if (other == nullptr || (other->stop && *other->stop <= workload.start) ||
+                (workload.stop && *workload.stop <= other->start))
+                continue;
+            if (other == &workload)
+                decoder.warning(*place,
+                                "all members share one group.instance.id, so only one of them "
+                                "can be in the group",
+                                fmt::format("use {}", json_quoted(id + "-{member}")));
+            else
+                decoder.warning(*place,
+                                fmt::format("the workload {} has the same group.instance.id, so "
+                                            "only one of the two can be in the group",
+                                            other->name),
+                                fmt::format("use {}", json_quoted(workload.name + "-{member}")));
+            break;
+        }
+    }
 }
 
 }  // namespace
@@ -83,6 +126,7 @@ void Decoder::check_collisions()
 // The broker that receives FindCoordinator must be able to create __consumer_offsets.
 void Decoder::check_groups()
 {
+    check_instance_ids(*this);
     std::int32_t const factor = broker_config()->offsets_topic_replication_factor;
     std::int32_t const brokers = scenario_.cluster.brokers.initial_count();
     if (brokers == 0 || factor <= brokers || expects("nothing-received"))
