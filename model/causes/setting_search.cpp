@@ -327,7 +327,8 @@ void find_setting_causes(FailedRun const& run, RunResult& result,
         return;
     std::vector<Finding*> findings;
     for (Finding& finding : std::views::filter(result.findings, can_depend_on_settings))
-        findings.push_back(&finding);
+        if (!finding.is_notice() || finding.name != "nothing-checked")  // It states its reason.
+            findings.push_back(&finding);
     auto const search = [&](std::vector<UserSetting> settings, auto const& describe) {
         std::vector<SearchedFailure> failures;
         for (Finding const* finding : findings)
