@@ -151,7 +151,8 @@ void add_run_selection(Options& options, SweepArguments& a)
         "Run only this variant of each scenario's sweep, given by name or zero-based index.");
     options.value("--set", a.set, "/POINTER=VALUE",
                   "Override a field in every scenario. A list creates one variant per value, as in "
-                  "--set /run/kafka=[3.9,4.4]. May be repeated.");
+                  "--set /run/kafka=[3.9,4.4], unless the field takes that array. May be "
+                  "repeated.");
 }
 
 void add_sweep_control(Options& options, SweepArguments& a)

@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "sim/trace/one_line.h"
-#include "tools/cli/host/shell_words.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/named_run.h"
 
@@ -90,14 +89,7 @@ std::string Campaign::command(std::size_t run) const
     std::string command = "odradek sweep " + shell_word(sweep.file);
     if (sweep.variants_in_file > 1)
         command += " --variant " + shell_word(variant.name_in_file.value_or(""));
-    // In a sweep, an array needs a second pair of brackets, or it is a list of variants.
-    for (std::string const& word : shell_words(sweep.settings + variant.settings)) {
-        std::size_t const value = word.find('=') + 1;
-        bool const is_array = word[value] == '[' && word.ends_with(']');
-        command +=
-            " " +
-            shell_word(is_array ? word.substr(0, value) + "[" + word.substr(value) + "]" : word);
-    }
+    command += sweep.settings + variant.settings;
     if (sweep.options.find("--lenient-config") != std::string::npos)
         command += " --lenient-config";
     return fmt::format("{0} --seeds {1}..{1} {2} --keep-going", command, seed_of(run),

@@ -6,12 +6,14 @@
 #include <map>
 #include <optional>
 #include <random>
+#include <ranges>
 #include <utility>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "model/analysis/guided/search.h"
+#include "model/scenario/json.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/campaign/scenario_files.h"
@@ -69,25 +71,55 @@ std::string last_step(std::string const& pointer)
     return step;
 }
 
-// What is set for all stays in `fixed`.
-std::vector<Axis> axes_of(std::vector<std::string> const& sets, std::vector<std::string>& fixed)
+// Whether `run` takes the JSON array as the value of the field. The reader decides, because it
+// knows the fields' types. `arguments` has the preceding settings.
+bool is_array_of_field(std::string const& file, SweepArguments arguments,
+                       std::string const& pointer, std::string const& value)
+{
+    Json const list = Json::parse(value, nullptr, false);
+    auto const field = kafka::pointer_steps(pointer);
+    if (!list.is_array() || !field)
+        return false;
+    arguments.set.push_back(pointer + "=" + value);
+    arguments.set.emplace_back("/sweep={}");
+    // A mistake inside an element is reported as in `run`, unless the elements are arrays too.
+    bool const has_only_arrays = std::ranges::all_of(list, &Json::is_array);
+    auto const rejects_array = [&](kafka::Diagnostic const& diagnostic) {
+        auto const place = kafka::pointer_steps(diagnostic.pointer);
+        auto const is_same = [](std::string const& step, std::string const& given) {
+            return step == given || given == "-";
+        };
+        return diagnostic.severity == kafka::Severity::error && place && !place->empty() &&
+               std::ranges::all_of(std::views::zip_transform(is_same, *place, *field),
+                                   std::identity{}) &&
+               (place->size() <= field->size() || has_only_arrays);
+    };
+    return std::ranges::none_of(load(file, arguments).diagnostics, rejects_array);
+}
+
+// A list varies a field, unless it is a value of that field. The other settings go to `fixed`.
+std::vector<Axis> axes_of(std::string const& file, SweepArguments const& arguments,
+                          std::vector<std::string>& fixed)
 {
     std::vector<Axis> axes;
-    for (std::string const& set : sets) {
+    SweepArguments first = arguments;  // Of the first variant.
+    first.set.clear();
+    for (std::string const& set : arguments.set) {
         std::size_t const equals = set.find('=');
         std::string const value = equals == std::string::npos ? "" : set.substr(equals + 1);
-        if (!value.starts_with('[') || !value.ends_with(']')) {
-            fixed.push_back(set);
+        std::string const pointer = set.substr(0, equals);
+        if (!value.starts_with('[') || !value.ends_with(']') ||
+            is_array_of_field(file, first, pointer, value)) {
+            fixed.push_back(first.set.emplace_back(set));
             continue;
         }
-        std::string const pointer = set.substr(0, equals);
         Axis axis;
         for (std::string const& item : items_of(value))
             axis.push_back({last_step(pointer) + "=" + item, pointer + "=" + item});
         if (axis.empty())
-            throw usage_error(
-                fmt::format("--set {}: the list of values is empty", set),
-                "each value in a list creates a variant; to set an empty array, write [[]]");
+            throw usage_error(fmt::format("--set {}: the list of values is empty", set),
+                              "each value in a list creates a variant");
+        first.set.push_back(axis.front().set);
         if (axis.size() == 1)  // Nothing varies.
             fixed.push_back(axis.front().set);
         else
@@ -120,9 +152,7 @@ std::vector<std::vector<Setting>> combinations(std::vector<Axis> const& axes)
 class Planner {
 public:
     Planner(SweepArguments const& arguments, std::vector<kafka::Diagnostic>& diagnostics)
-        : arguments_(arguments),
-          diagnostics_(diagnostics),
-          combinations_(combinations(axes_of(arguments.set, fixed_)))
+        : arguments_(arguments), diagnostics_(diagnostics)
     {
         if (!arguments.seeds.empty())
             seeds_ = read_seeds(arguments.seeds);
@@ -146,11 +176,13 @@ private:
     {
         Sweep sweep;
         sweep.file = file;
+        fixed_.clear();
+        std::vector<Axis> const axes = axes_of(file, arguments_, fixed_);
         for (std::string const& set : fixed_)
             sweep.settings += " --set " + shell_word(set);
         if (arguments_.lenient_config)
             sweep.options += " --lenient-config";
-        for (std::vector<Setting> const& combination : combinations_)
+        for (std::vector<Setting> const& combination : combinations(axes))
             add_variants(sweep, combination);
         if (!arguments_.instances.empty())
             sweep.settings += " --instances " + shell_word(arguments_.instances);
@@ -244,8 +276,7 @@ private:
 
     SweepArguments const& arguments_;
     std::vector<kafka::Diagnostic>& diagnostics_;
-    std::vector<std::string> fixed_;
-    std::vector<std::vector<Setting>> combinations_;
+    std::vector<std::string> fixed_;  // The settings of all variants of the current file.
     std::uint64_t runs_per_search_{read_runs_per_search(arguments_)};
     std::optional<SeedRange> seeds_;
     std::optional<std::uint64_t> drawn_;
