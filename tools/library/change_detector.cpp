@@ -67,6 +67,8 @@ unsigned ChangeDetector::after_event(ViewSource const& source)
                            : last.to_process ? roles_[last.node.value]
                                              : 0;
     unsigned changed = state_part::other | state_part::clock;
+    if (is_global || (roles & server) == 0)
+        changed |= state_part::clients;
     if ((roles & broker) != 0)
         changed |= state_part::brokers;
     if ((roles & metadata_owner) != 0 && update_metadata(cluster))

@@ -1,17 +1,16 @@
 #include "tools/library/client_history.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
-#include "model/base/observations/clients.h"
-#include "model/base/observations/groups.h"
-#include "model/base/observations/transactions.h"
 #include "model/cluster/situation.h"
 
 namespace odradek {
 
 void ClientHistory::observe(kafka::check::Fact const& fact)
 {
+    using Kind = OperationKind;
     sim::Instant const time = fact.time;
     if (auto const* const sent = get_if<kafka::RecordsSent>(&fact.is)) {
         add_batch({time, Kind::sent, sent->client, sent->partition, sent->batch});
@@ -22,103 +21,150 @@ void ClientHistory::observe(kafka::check::Fact const& fact)
         add_batch({time, failed->definite ? Kind::failed : Kind::unknown, failed->client,
                    failed->partition, failed->batch, kafka::no_offset, failed->error});
     } else if (auto const* const poll = get_if<kafka::RecordsConsumed>(&fact.is)) {
-        for (kafka::BatchRef const& batch : poll->batches)
-            add_consumed(
-                {time, Kind::consumed, poll->client, poll->partition, batch, batch->base_offset},
-                poll->from, poll->to);
+        add_poll(time, *poll);
+    } else if (auto const* const done = get_if<kafka::RecordsProcessed>(&fact.is)) {
+        add_processed(time, *done);
+    } else if (auto const* const transformed = get_if<kafka::RecordsTransformed>(&fact.is)) {
+        add_inputs(time, *transformed);
     } else if (auto const* const commit = get_if<kafka::OffsetsAcknowledged>(&fact.is)) {
         for (kafka::CommitOffset const& one : commit->offsets)
-            add({time, Kind::offset_committed, commit->client, one.partition, {}, one.offset});
+            add_call({.time = time,
+                      .kind = Kind::offset_committed,
+                      .client = commit->client,
+                      .partition = one.partition,
+                      .offset = one.offset,
+                      .group = commit->group});
+    } else if (auto const* const offsets = get_if<kafka::OffsetsInTransaction>(&fact.is)) {
+        add_sent_offsets(time, *offsets);
+    } else if (auto const* const ready = get_if<kafka::TransactionalProducerReady>(&fact.is)) {
+        // An instance that was killed has not reported the end of its transaction.
+        decide_offsets({time, Kind::offset_unknown, ready->client});
     } else if (auto const* const begun = get_if<kafka::TransactionBegan>(&fact.is)) {
-        add({time, Kind::transaction_begun, begun->client});
+        add_call({time, Kind::transaction_begun, begun->client});
     } else if (auto const* const ended = get_if<kafka::TransactionEnded>(&fact.is)) {
+        end_transaction(time, *ended);
+    }
+}
+
+ClientHistory::ClientState& ClientHistory::state_of(std::uint32_t client)
+{
+    clients_.resize(std::max<std::size_t>(clients_.size(), client + 1));
+    return clients_[client];
+}
+
+void ClientHistory::add_call(OperationRun run)
+{
+    if (run.batch)
+        state_of(run.client).counts.at(static_cast<std::size_t>(run.kind)) +=
+            static_cast<std::uint64_t>(run.count);
+    calls_.add(std::move(run));
+}
+
+void ClientHistory::add_batch(OperationRun run)
+{
+    run.count = run.batch->record_count;
+    add_call(std::move(run));
+}
+
+void ClientHistory::add_poll(sim::Instant time, kafka::RecordsConsumed const& poll)
+{
+    OperationRun const consumed{time, OperationKind::consumed, poll.client, poll.partition};
+    for (kafka::BatchRef const& batch : poll.batches) {
+        add_call(consumed.with_records(batch, poll.from, poll.to));
+        // After a truncation, the same offsets have other batches.
+        auto& polled = state_of(poll.client).polled[poll.partition];
+        auto next = polled.lower_bound(batch->base_offset);
+        while (next != polled.end() && next->second->base_offset < batch->end_offset())
+            next = polled.erase(next);
+        polled.emplace_hint(next, batch->last_offset(), batch);
+    }
+}
+
+void ClientHistory::add_processed(sim::Instant time, kafka::RecordsProcessed const& work)
+{
+    OperationRun const done{.time = time,
+                            .kind = OperationKind::processed,
+                            .client = work.client,
+                            .partition = work.partition,
+                            .group = work.group};
+    auto const& polled = state_of(work.client).polled[work.partition];
+    for (auto batch = polled.lower_bound(work.from);
+         batch != polled.end() && batch->second->base_offset < work.to; ++batch)
+        processed_.add(done.with_records(batch->second, work.from, work.to));
+}
+
+void ClientHistory::add_inputs(sim::Instant time, kafka::RecordsTransformed const& work)
+{
+    OperationRun const done{.time = time,
+                            .kind = OperationKind::processed,
+                            .client = work.client,
+                            .partition = work.partition,
+                            .group = work.group};
+    auto& inputs = state_of(work.client).inputs;
+    std::uint64_t number = work.first_number;
+    // A killed instance may not have sent all its outputs, so their numbers are used again.
+    inputs.erase(inputs.lower_bound(number), inputs.end());
+    for (kafka::BatchRef const& batch : work.batches)
+        if (OperationRun const run = done.with_records(batch, work.from, work.to); run.count != 0) {
+            inputs.emplace_hint(inputs.end(), number, run);
+            number += static_cast<std::uint64_t>(run.count);
+        }
+    outputs_ += number - work.first_number;
+}
+
+void ClientHistory::add_sent_offsets(sim::Instant time, kafka::OffsetsInTransaction const& sent)
+{
+    auto& undecided = state_of(sent.client).undecided_offsets;
+    for (kafka::CommitOffset const& one : sent.offsets)
+        transactional_offsets_.add(
+            undecided.emplace_back(OperationRun{.time = time,
+                                                .kind = OperationKind::offset_sent,
+                                                .client = sent.client,
+                                                .partition = one.partition,
+                                                .offset = one.offset,
+                                                .group = sent.group}));
+}
+
+void ClientHistory::decide_offsets(OperationRun const& outcome)
+{
+    for (OperationRun& offset : std::exchange(state_of(outcome.client).undecided_offsets, {})) {
+        offset.time = outcome.time;
+        offset.kind = outcome.kind;
+        offset.error = outcome.error;
+        transactional_offsets_.add(std::move(offset));
+    }
+}
+
+void ClientHistory::end_transaction(sim::Instant time, kafka::TransactionEnded const& ended)
+{
+    using Kind = OperationKind;
+    auto const choose = [&](Kind committed, Kind aborted, Kind unknown) {
         using Outcome = kafka::TransactionOutcome;
-        add({.time = time,
-             .kind = ended->outcome == Outcome::committed ? Kind::transaction_committed
-                     : ended->outcome == Outcome::aborted ? Kind::transaction_aborted
-                                                          : Kind::transaction_unknown,
-             .client = ended->client,
-             .error = ended->error});
-    }
+        return OperationRun{.time = time,
+                            .kind = ended.outcome == Outcome::committed ? committed
+                                    : ended.outcome == Outcome::aborted ? aborted
+                                                                        : unknown,
+                            .client = ended.client,
+                            .error = ended.error};
+    };
+    add_call(
+        choose(Kind::transaction_committed, Kind::transaction_aborted, Kind::transaction_unknown));
+    decide_offsets(choose(Kind::offset_committed, Kind::offset_aborted, Kind::offset_unknown));
 }
 
-void ClientHistory::add(Entry entry)
-{
-    if (entry.count == 0)
-        return;
-    auto const count = static_cast<std::size_t>(entry.count);
-    if (entry.batch) {
-        counts_.resize(std::max<std::size_t>(counts_.size(), entry.client + 1));
-        counts_[entry.client][static_cast<std::size_t>(entry.kind)] += count;
-    }
-    entry.end = size_ += count;
-    entries_.push_back(std::move(entry));
-}
-
-void ClientHistory::add_batch(Entry entry)
-{
-    entry.count = entry.batch->record_count;
-    add(std::move(entry));
-}
-
-// max.poll.records can split a batch.
-void ClientHistory::add_consumed(Entry entry, kafka::Offset from, kafka::Offset to)
-{
-    kafka::RecordBatch const& batch = *entry.batch;
-    if (batch.control)
-        return;
-    std::int32_t end = batch.record_count;
-    while (entry.first_place < end && batch.offset(entry.first_place) < from)
-        ++entry.first_place;
-    while (end > entry.first_place && batch.offset(end - 1) >= to)
-        --end;
-    entry.count = end - entry.first_place;
-    add(std::move(entry));
-}
-
-View::Operation ClientHistory::operation(Entry const& entry, std::int32_t place,
-                                         kafka::Names const& names)
-{
-    constexpr std::array kind_names{"sent",
-                                    "acknowledged",
-                                    "failed",
-                                    "unknown",
-                                    "consumed",
-                                    "offset-committed",
-                                    "transaction-begun",
-                                    "transaction-committed",
-                                    "transaction-aborted",
-                                    "transaction-unknown"};
-    View::Operation result{.time = std::chrono::nanoseconds{entry.time.ns},
-                           .client = names.client(entry.client),
-                           .kind = kind_names.at(static_cast<std::size_t>(entry.kind))};
-    // A send() that throws has no partition yet.
-    if (entry.kind <= Kind::offset_committed && entry.partition.partition >= 0)
-        result.partition = names.partition(entry.partition);
-    if (entry.offset != kafka::no_offset)
-        result.offset = entry.offset.value + (entry.batch ? entry.batch->offset_delta(place) : 0);
-    if (entry.error != kafka::Error::none)
-        result.error = to_string(entry.error);
-    if (entry.batch && entry.batch->synthetic()) {
-        result.record = names.record(entry.batch->record(place));
-        if (entry.batch->key(place))
-            result.key = entry.batch->key_text(place);
-    }
-    return result;
-}
-
-std::vector<View::Operation> ClientHistory::operations(std::size_t start,
+std::optional<View::Operation> ClientHistory::input_of(kafka::RecordId output,
                                                        kafka::Names const& names) const
 {
-    std::vector<View::Operation> all;
-    for (auto entry = std::ranges::upper_bound(entries_, start, {}, &Entry::end);
-         entry != entries_.end(); ++entry) {
-        std::size_t const begin = entry->end - static_cast<std::size_t>(entry->count);
-        for (std::size_t index = std::max(begin, start); index < entry->end; ++index)
-            all.push_back(operation(
-                *entry, entry->first_place + static_cast<std::int32_t>(index - begin), names));
-    }
-    return all;
+    if (output.client >= clients_.size())
+        return std::nullopt;
+    auto const& inputs = clients_[output.client].inputs;
+    auto const next = inputs.upper_bound(output.number);
+    if (next == inputs.begin())
+        return std::nullopt;
+    auto const& [first, run] = *std::prev(next);
+    if (std::cmp_greater_equal(output.number - first, run.count))
+        return std::nullopt;
+    return run.operation(output.number - first, names);
 }
 
 std::vector<View::Client> ClientHistory::clients(kafka::Cluster const& cluster) const
@@ -126,7 +172,7 @@ std::vector<View::Client> ClientHistory::clients(kafka::Cluster const& cluster) 
     kafka::Situation const layout = cluster.situation();
     std::vector<View::Client> all;
     for (std::uint32_t i = 0; i < layout.roster.plans().size(); ++i) {
-        auto const counts = i < counts_.size() ? counts_[i] : decltype(counts_)::value_type{};
+        auto const counts = i < clients_.size() ? clients_[i].counts : ClientState{}.counts;
         all.push_back({layout.names.client(i), layout.workload(layout.roster.plans()[i]).name,
                        counts[0], counts[1], counts[2], counts[3], counts[4]});
     }

@@ -1,16 +1,18 @@
-// The calls and results of a simulation's clients. It stores batches, and expands them into records
-// only when a test reads them.
+// The calls and results of a simulation's clients, and the work of their applications.
 #pragma once
 
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <vector>
 
-#include "model/base/protocol/errors.h"
-#include "model/base/record/record.h"
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
+#include "model/base/observations/transactions.h"
 #include "model/cluster/cluster.h"
-#include "tools/library/odradek/view.h"
+#include "tools/library/operation_list.h"
 
 namespace odradek {
 
@@ -18,49 +20,42 @@ class ClientHistory {
 public:
     void observe(kafka::check::Fact const& fact);
 
-    std::size_t size() const { return size_; }  // In operations.
-    std::vector<View::Operation> operations(std::size_t start, kafka::Names const& names) const;
+    // Grows with every change.
+    std::size_t size() const
+    {
+        return calls_.size() + processed_.size() + transactional_offsets_.size() + outputs_;
+    }
+    OperationList const& calls() const { return calls_; }
+    OperationList const& processed() const { return processed_; }
+    OperationList const& transactional_offsets() const { return transactional_offsets_; }
+    std::optional<View::Operation> input_of(kafka::RecordId output,
+                                            kafka::Names const& names) const;
     std::vector<View::Client> clients(kafka::Cluster const& cluster) const;
 
 private:
-    enum class Kind : std::uint8_t {
-        sent,
-        acknowledged,
-        failed,
-        unknown,
-        consumed,
-        offset_committed,
-        transaction_begun,
-        transaction_committed,
-        transaction_aborted,
-        transaction_unknown,
-    };
-    static constexpr std::size_t record_kinds = 5;
-
-    // One operation, or one for each of some consecutive records in a batch.
-    struct Entry {
-        sim::Instant time;
-        Kind kind{};
-        std::uint32_t client{0};
-        kafka::TopicPartition partition{};
-        kafka::BatchRef batch{};
-        kafka::Offset offset{
-            kafka::no_offset};  // The committed offset, or the batch's base offset.
-        kafka::Error error{kafka::Error::none};
-        std::int32_t first_place{0};
-        std::int32_t count{1};
-        std::size_t end{0};  // The size of the history, up to and including this entry.
+    struct ClientState {
+        std::array<std::uint64_t, 5> counts{};  // Of the records in `calls_`, by kind.
+        // The batches that it has polled, by their last offset. Processing only reports offsets.
+        std::map<kafka::TopicPartition, std::map<kafka::Offset, kafka::BatchRef>> polled;
+        std::map<std::uint64_t, OperationRun> inputs;  // By the number of the first output.
+        std::vector<OperationRun> undecided_offsets;   // Of its current transaction.
     };
 
-    void add(Entry entry);
-    void add_batch(Entry entry);
-    void add_consumed(Entry entry, kafka::Offset from, kafka::Offset to);
-    static View::Operation operation(Entry const& entry, std::int32_t place,
-                                     kafka::Names const& names);
+    ClientState& state_of(std::uint32_t client);
+    void add_call(OperationRun run);
+    void add_batch(OperationRun run);
+    void add_poll(sim::Instant time, kafka::RecordsConsumed const& poll);
+    void add_processed(sim::Instant time, kafka::RecordsProcessed const& work);
+    void add_inputs(sim::Instant time, kafka::RecordsTransformed const& work);
+    void add_sent_offsets(sim::Instant time, kafka::OffsetsInTransaction const& sent);
+    void decide_offsets(OperationRun const& outcome);
+    void end_transaction(sim::Instant time, kafka::TransactionEnded const& ended);
 
-    std::vector<Entry> entries_;
-    std::size_t size_{0};
-    std::vector<std::array<std::uint64_t, record_kinds>> counts_;  // By client and kind.
+    OperationList calls_;
+    OperationList processed_;
+    OperationList transactional_offsets_;
+    std::size_t outputs_{0};
+    std::vector<ClientState> clients_;
 };
 
 }  // namespace odradek

@@ -253,7 +253,9 @@ json LineServer::perform(json const& request)
 
 json LineServer::perform_on(Simulation& simulation, std::string const& op, json const& request)
 {
-    auto const property = [&] { return RemoteProperty{this, request.at("property").get<int>()}; };
+    auto const property = [&] {  // The client copies the state of its functions.
+        return independent(RemoteProperty{this, request.at("property").get<int>()});
+    };
     auto const text = [&] { return request.at("text").get<std::string>(); };
     if (op == "run_until")
         return simulation.run_until(property(), requested_duration(request)).count();

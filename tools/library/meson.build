@@ -29,10 +29,13 @@ api_lib = static_library('api',
   'client_history.cpp',
   'counterexample.cpp',
   'odradek.cpp',
+  'operation_list.cpp',
+  'property.cpp',
   'property_set.cpp',
   'simulation.cpp',
   'simulation_state.cpp',
   'view.cpp',
+  'view_clients.cpp',
   cpp_args: jumbo_args,
   override_options: [optimization == '3' ? 'optimization=1' : cold_optimization,
     'unity=' + (jumbo or as_library ? 'on' : 'off'), 'unity_size=20'] + library_options,
@@ -75,7 +78,8 @@ odradek_library = static_library('odradek',
   dependencies: [fmt_dep, dl_dep, threads_dep],
   install: true,
 )
-install_headers('odradek/odradek.h', 'odradek/simulation.h', 'odradek/view.h', subdir: 'odradek')
+install_headers('odradek/odradek.h', 'odradek/property.h', 'odradek/simulation.h',
+  'odradek/view.h', subdir: 'odradek')
 
 # For a project that has this one as a subproject.
 odradek_dep = declare_dependency(

@@ -63,6 +63,17 @@ void PropertySet::remove_condition()
     is_condition_met_ = false;
 }
 
+void PropertySet::require_independent() const
+{
+    for (Entry const& entry : entries_)
+        if (entry.is_active && !entry.property.is_independent())
+            throw SimulationError(fmt::format(
+                "copy: the property {:?} seems to have a reference or pointer, which its copy "
+                "would share; capture its state by value in a mutable lambda, or wrap it in "
+                "odradek::independent() if it changes no variable outside itself",
+                entry.name));
+}
+
 void PropertySet::evaluate(Entry& entry, ViewSource const& source, kafka::Cluster& cluster)
 {
     source.accesses = {};

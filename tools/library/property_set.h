@@ -21,6 +21,9 @@ public:
     bool is_condition_met() const { return is_condition_met_; }
     bool is_evaluating() const { return is_evaluating_; }
 
+    // Throws if a copy of this set might share the state of an active property.
+    void require_independent() const;
+
     // The parts of the state that the active properties have read.
     unsigned parts() const { return parts_; }
     // Evaluates those that have read a changed part; state_part::all selects every one. If any of

@@ -111,6 +111,8 @@ void Simulation::State::require_copyable() const
 {
     if (properties_.is_evaluating())
         throw SimulationError("copy: a property can only read the view");
+    if (!run_)
+        properties_.require_independent();
     if (storage_)
         throw SimulationError(fmt::format("copy: a simulation on the {} backend cannot be copied; "
                                           "use the memory backend",

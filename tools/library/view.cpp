@@ -15,8 +15,6 @@
 #include "model/cluster/outcome/cluster_end.h"
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/situation.h"
-#include "sim/ensure.h"
-#include "tools/library/client_history.h"
 #include "tools/library/view_source.h"
 
 namespace odradek {
@@ -176,6 +174,10 @@ View::Record record_value(kafka::RecordBatch const& batch, std::int32_t place,
                         .leader_epoch = batch.leader_epoch.value};
     if (batch.from_producer())
         record.id = names.record(batch.record(place));
+    for (kafka::RecordHeader& header : batch.synthetic()
+                                           ? batch.headers(place)
+                                           : batch.contents->headers(batch.offset_delta(place)))
+        record.headers.push_back({std::move(header.key), std::move(header.value)});
     if (!batch.synthetic()) {
         kafka::KeyAndValue bytes = batch.contents->record(batch.offset_delta(place));
         record.key = std::move(bytes.key);
@@ -187,13 +189,6 @@ View::Record record_value(kafka::RecordBatch const& batch, std::int32_t place,
     if (!batch.tombstone(place))
         record.value = batch.value_text(place);
     return record;
-}
-
-ClientHistory const& read_history(ViewSource const& source)
-{
-    ENSURE(source.history != nullptr, "only a simulation has a history of its clients");
-    source.accesses.parts |= state_part::history;
-    return *source.history;
 }
 
 template <class Entry>
@@ -390,27 +385,6 @@ View::Transaction View::transaction(std::string_view id) const
     source_->accesses.missing = missing_before;
     record_missing(*source_, "transactional ID", id);
     return {.id = std::string{id}};
-}
-
-std::vector<View::Client> View::clients() const
-{
-    return read_history(*source_).clients(source_->cluster);
-}
-
-View::Client View::client(std::string_view name) const
-{
-    std::vector<std::string> known;
-    for (Client& found : clients()) {
-        if (found.name == name)
-            return std::move(found);
-        known.push_back(found.name);
-    }
-    throw unknown_name("client", name, known);
-}
-
-std::vector<View::Operation> View::history(std::size_t start) const
-{
-    return read_history(*source_).operations(start, source_->cluster.names());
 }
 
 std::string View::health_problem() const

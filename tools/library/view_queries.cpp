@@ -55,8 +55,10 @@ struct Encoder {
     }
     json operator()(View::Record const& v) const
     {
-        return array(v.offset, v.id, v.key, v.value, v.timestamp_ms, v.leader_epoch, v.transaction);
+        return array(v.offset, v.id, v.key, v.value, v.timestamp_ms, v.leader_epoch, v.transaction,
+                     v.headers);
     }
+    json operator()(View::Header const& v) const { return array(v.key, v.value); }
     json operator()(View::Member const& v) const { return array(v.id, v.client_id, v.partitions); }
     json operator()(View::Group const& v) const
     {
@@ -73,7 +75,8 @@ struct Encoder {
     }
     json operator()(View::Operation const& v) const
     {
-        return array(v.time, v.client, v.kind, v.record, v.partition, v.offset, v.key, v.error);
+        return array(v.time, v.client, v.kind, v.record, v.partition, v.offset, v.key, v.error,
+                     v.group);
     }
 };
 
@@ -131,6 +134,14 @@ json query_view(View const& view, std::string_view method, json const& arguments
         return call(&View::client, text());
     if (method == "history")
         return call(&View::history, arguments.at(0).get<std::size_t>());
+    if (method == "processed")
+        return call(&View::processed, arguments.at(0).get<std::size_t>());
+    if (method == "transactional_offsets")
+        return call(&View::transactional_offsets, arguments.at(0).get<std::size_t>());
+    if (method == "input_of")
+        return call(&View::input_of, text());
+    if (method == "assignment")
+        return call(&View::assignment, text());
     if (method == "health_problem")
         return call(&View::health_problem);
     if (method == "violations")

@@ -22,7 +22,8 @@ inline constexpr unsigned brokers = 4;    // Replicas, logs and coordinators.
 inline constexpr unsigned history = 8;
 inline constexpr unsigned other = 16;  // Any event can change it.
 inline constexpr unsigned clock = 32;
-inline constexpr unsigned all = 63;
+inline constexpr unsigned clients = 64;  // The clients' own state.
+inline constexpr unsigned all = 127;
 }  // namespace state_part
 
 // The accesses during one evaluation of a property.

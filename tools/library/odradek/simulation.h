@@ -23,6 +23,7 @@
 #include <vector>
 
 #include <odradek/odradek.h>
+#include <odradek/property.h>
 #include <odradek/view.h>
 
 namespace odradek {
@@ -36,8 +37,6 @@ struct PropertyError : SimulationError {
 struct WaitTimeout : SimulationError {
     using SimulationError::SimulationError;
 };
-
-using Property = std::function<bool(View const&)>;
 
 // The storage for the servers' disks. It does not affect the run, unless it loses data.
 struct Backend {
@@ -77,7 +76,7 @@ public:
     View const& view() const;
     std::uint64_t seed() const;
     // An independent simulation with the same past and copies of the properties. It needs the
-    // memory backend.
+    // memory backend, and refuses a property that is not Property::is_independent().
     [[nodiscard]] Simulation copy() const;
 
     // Runs to `run.duration`, ends all faults, lets the cluster recover and checks everything. The

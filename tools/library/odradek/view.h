@@ -73,6 +73,13 @@ public:
         bool operator==(Replica const&) const = default;
     };
 
+    struct Header {
+        std::string key;
+        std::optional<std::string> value;
+
+        bool operator==(Header const&) const = default;
+    };
+
     struct Record {
         std::int64_t offset{0};
         std::string id;  // "shop[0]#5": the producer and its record number. A duplicate repeats it.
@@ -81,6 +88,7 @@ public:
         std::int64_t timestamp_ms{0};
         int leader_epoch{0};
         std::string transaction;  // "none", "open", "committed" or "aborted"
+        std::vector<Header> headers{};
 
         bool operator==(Record const&) const = default;
     };
@@ -138,13 +146,14 @@ public:
         std::string client;
         // For a record: "sent", "acknowledged", "failed", "unknown" or "consumed". Otherwise
         // "offset-committed", "transaction-begun", "transaction-committed", "transaction-aborted"
-        // or "transaction-unknown".
+        // or "transaction-unknown". processed() and transactional_offsets() have their own kinds.
         std::string kind;
         std::string record;     // As Record::id.
         std::string partition;  // "orders-0"
         std::optional<std::int64_t> offset;
         std::optional<std::string> key;
-        std::string error;  // Kafka's name for it.
+        std::string error;    // Kafka's name for it.
+        std::string group{};  // For a processed record or an offset commit.
 
         bool operator==(Operation const&) const = default;
     };
@@ -186,6 +195,15 @@ public:
     Client client(std::string_view name) const;
     // Oldest first, without the first `start` entries.
     std::vector<Operation> history(std::size_t start = 0) const;
+    // The same for the records that applications have finished with. The kind is "processed".
+    std::vector<Operation> processed(std::size_t start = 0) const;
+    // The same for the offsets in transactions. Each is "offset-sent", and when its transaction
+    // ends, "offset-committed", "offset-aborted" or "offset-unknown".
+    std::vector<Operation> transactional_offsets(std::size_t start = 0) const;
+    // The processed record that a transform made this record from. Empty for any other record.
+    std::optional<Operation> input_of(std::string_view record_id) const;
+    // The partitions that the client itself considers its own. Empty while its process is down.
+    std::vector<std::string> assignment(std::string_view client) const;
 
     // All servers run, no fault is active, all ISRs are full, and every broker knows this.
     bool healthy() const { return health_problem().empty(); }
