@@ -129,6 +129,7 @@ Findings Measures::judge(Read const& read) const
             } else if (value)
                 result.measured = Quantity{unit, *value};
             result.bound = i;
+            result.limit = static_cast<std::size_t>(&limit - bound.bounds.data());
             if (is_met)
                 result.kind = FindingKind::met;
             results.push_back(std::move(result));

@@ -132,6 +132,7 @@ struct Finding {
     // -- Only for an expectation.
     std::optional<Quantity> measured{};
     std::optional<std::size_t> bound{};  // An index into Expect::metrics.
+    std::size_t limit{0};                // An index into that entry's `bounds`.
     std::string unreached_in{};          // The partition in which a final state is not reached.
     bool is_vacuous{false};              // It is met because there was nothing to check.
 

@@ -366,8 +366,8 @@ std::string table_csv(Table const& table)
 {
     std::string text;
     for (TableColumn const& column : table.columns)
-        text += fmt::format("{}{}{}", text.empty() ? "" : ",", column.key,
-                            column.is == Is::time ? "Us" : "");
+        text +=
+            (text.empty() ? "" : ",") + csv_cell(column.key + (column.is == Is::time ? "Us" : ""));
     text += "\n";
     for (TableRow const& row : table.rows) {
         for (std::size_t i = 0; i < table.columns.size(); ++i) {

@@ -41,9 +41,13 @@ Table test_table(std::vector<VariantRuns> const& variants)
                      {"outputs", "outputs"},
                      {"missing", "missing"},
                      {"duplicated", "duplicated"}};
+    std::vector<VariantRuns const*> shown;
     for (VariantRuns const& variant : variants)
-        if (!variant.runs.empty())
+        if (!variant.runs.empty()) {
             table.rows.push_back(test_table_row(variant));
+            shown.push_back(&variant);
+        }
+    add_bound_columns(table, shown);
     return table;
 }
 

@@ -117,6 +117,27 @@ void read_expectations(Json const& json, kafka::Scenario const& scenario, RunRec
     }
 }
 
+void write_bounded_metrics(Json& json, RunRecord const& record)
+{
+    for (BoundedMetric const& metric : record.bounded) {
+        bool const is_time = metric.value.unit == kafka::Quantity::Unit::duration;
+        json["bounded"].push_back({{"name", metric.name},
+                                   {is_time ? "ns" : "count", metric.value.value},
+                                   {"moreIsBetter", metric.is_more_better}});
+    }
+}
+
+void read_bounded_metrics(Json const& json, RunRecord& record)
+{
+    using Unit = kafka::Quantity::Unit;
+    for (Json const& metric : json.value("bounded", Json::array())) {
+        bool const is_time = metric.contains("ns");
+        kafka::Quantity const value{is_time ? Unit::duration : Unit::count,
+                                    metric.at(is_time ? "ns" : "count").get<std::int64_t>()};
+        record.bounded.push_back({metric.at("name"), value, metric.at("moreIsBetter")});
+    }
+}
+
 // ---- Clients, summed up by workload.
 
 ClientResult client_of(WorkloadSum const& workload)
@@ -360,6 +381,7 @@ std::string write_run_line(RunLine const& line, Cost cost)
     if (has_violation(record.result.findings))
         json["violations"] = with_line_fields(violations_json(record), record, Kind::violation);
     write_expectations(json, record);
+    write_bounded_metrics(json, record);
     if (!record.required_found.empty())
         json["requiredFound"] = record.required_found;
     for (RunCount const& count : run_counts)
@@ -406,6 +428,7 @@ RunLine read_run_line(std::string_view text, Campaign const& campaign)
     record.result.findings.append_range(read_balance(json.value("balance", Json::array())));
     read_violations(json, record);
     read_expectations(json, *campaign.variant_of(part).scenario, record);
+    read_bounded_metrics(json, record);
     kafka::decide_verdict(record.result);
     record.required_found = json.value("requiredFound", std::vector<std::uint64_t>{});
     for (RunCount const& count : run_counts)

@@ -195,6 +195,32 @@ std::vector<std::string> metric_column(Table const& table, std::string_view key)
     return cells;
 }
 
+bool append_if_fits(TextRows& rows, std::vector<std::string> const& cells)
+{
+    TextRows wider = rows;
+    append_column(wider, cells);
+    bool const fits = aligned_lines(wider, "llr").front().size() <= page_width + 1;
+    if (fits)
+        rows = std::move(wider);
+    return fits;
+}
+
+// Appends the metrics that the scenario bounds. Returns further tables for those that do not fit.
+std::vector<TextRows> append_bounded_metrics(TextRows& rows, Table const& table)
+{
+    TextRows names = rows;
+    for (std::vector<std::string>& row : names)
+        row.resize(1);
+    std::vector<TextRows> further;
+    for (TableColumn const& column : std::views::filter(table.columns, is_bound_column)) {
+        std::vector<std::string> const cells = metric_column(table, column.key);
+        if (!append_if_fits(rows, cells) &&
+            (further.empty() || !append_if_fits(further.back(), cells)))
+            append_column(further.emplace_back(names), cells);
+    }
+    return further;
+}
+
 // As many metrics as fit, beginning with those that distinguish the variants.
 void append_metrics(TextRows& rows, Table const& table)
 {
@@ -209,12 +235,8 @@ void append_metrics(TextRows& rows, Table const& table)
                 differs = differs || cells[i] != cells[1];
                 has_value = has_value || (cells[i] != "0" && cells[i] != "-");
             }
-            if (!has_value || differs != differing)
-                continue;
-            TextRows wider = rows;
-            append_column(wider, cells);
-            if (aligned_lines(wider, "llr").front().size() <= page_width + 1)
-                rows = wider;
+            if (has_value && differs == differing)
+                append_if_fits(rows, cells);
         }
 }
 
@@ -254,11 +276,14 @@ ScreenSection variants_section(Report const& report)
                               index == (culprit != nullptr ? culprit->variant : 0))});
     }
     append_column(rows, metric_column(table, "lost"));
+    std::vector<TextRows> const further = append_bounded_metrics(rows, table);
     append_metrics(rows, table);
     append_column(rows, delay_column(report, table));
     std::vector<std::string> const lines = aligned_lines(rows, "llr");
     for (std::size_t i = 0; i < lines.size(); ++i)
         section.entries[i].text = lines[i];
+    for (TextRows const& block : further)
+        section.entries.push_back({"\n" + aligned_text(block, "lr"), Relevance::important});
     return table.rows.empty() ? ScreenSection{} : section;
 }
 

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/trace/one_line.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/runner/results/client_sum.h"
 
@@ -15,6 +16,8 @@ namespace {
 
 using Is = TableColumn::Is;
 using Better = TableColumn::Better;
+
+constexpr std::string_view bound_key_prefix = "bound:";
 
 // The totals over a variant's runs. A `has_` flag is false if no run provided those values.
 struct VariantAggregates {
@@ -137,7 +140,43 @@ void add_pipeline_columns(Table& table, std::vector<VariantAggregates> const& ro
     }
 }
 
+// Appends the column if the table lacks it.
+std::size_t bound_column(Table& table, BoundedMetric const& metric)
+{
+    std::string key = std::string{bound_key_prefix} + metric.name;
+    std::ranges::replace(key, ' ', ':');
+    key += metric.value.unit == kafka::Quantity::Unit::duration ? ":" : "";  // Before the unit.
+    auto const index = static_cast<std::size_t>(
+        std::ranges::find(table.columns, key, &TableColumn::key) - table.columns.begin());
+    if (index < table.columns.size())
+        return index;
+    table.columns.push_back(
+        {sim::one_line(metric.name), key,
+         metric.value.unit == kafka::Quantity::Unit::duration ? Is::time : Is::count,
+         metric.is_more_better ? Better::more : Better::less});
+    for (TableRow& row : table.rows)
+        row.cells.emplace_back();
+    return index;
+}
+
 }  // namespace
+
+void add_bound_columns(Table& table, std::vector<VariantRuns const*> const& rows)
+{
+    for (std::size_t row = 0; row < rows.size(); ++row)
+        for (RunRecord const* run : rows[row]->runs)
+            for (BoundedMetric const& metric : run->bounded) {
+                std::size_t const column = bound_column(table, metric);
+                TableCell& cell = table.rows[row].cells[column];
+                std::int64_t const value = metric.value.value;
+                auto const* const worst = std::get_if<std::int64_t>(&cell);
+                bool const is_more_better = table.columns[column].better == Better::more;
+                if (worst == nullptr || (is_more_better ? value < *worst : value > *worst))
+                    cell = value;
+            }
+}
+
+bool is_bound_column(TableColumn const& column) { return column.key.starts_with(bound_key_prefix); }
 
 Table variants_table(std::vector<VariantRuns> const& variants)
 {
@@ -147,6 +186,7 @@ Table variants_table(std::vector<VariantRuns> const& variants)
         table.columns.push_back(metric.column);
     std::size_t max_runs = 0;
     std::vector<VariantAggregates> sums;
+    std::vector<VariantRuns const*> shown;
     for (VariantRuns const& variant : variants) {
         VariantMetrics row;
         for (RunRecord const* run : variant.runs)
@@ -158,6 +198,7 @@ Table variants_table(std::vector<VariantRuns> const& variants)
         if (row.runs == 0)
             continue;
         sums.push_back(row.sums);
+        shown.push_back(&variant);
         TableRow& cells = table.rows.emplace_back();
         cells.group = variant.comparison_set;
         cells.run = variant.run;
@@ -166,8 +207,11 @@ Table variants_table(std::vector<VariantRuns> const& variants)
             cells.cells.push_back(metric.cell(row));
     }
     add_pipeline_columns(table, sums);
+    add_bound_columns(table, shown);
     if (max_runs > 1)
         table.title = "Counts are totals and times are maximums over all runs of a variant.";
+    if (max_runs > 1 && is_bound_column(table.columns.back()))
+        table.title += " A metric with a bound shows its worst run.";
     return table;
 }
 

@@ -22,4 +22,9 @@ struct VariantRuns {
 Table variants_table(std::vector<VariantRuns> const& variants);
 Table variants_table(Report const& report);
 
+// Appends a column for each metric that a variant bounds, with the worst value of the variant's
+// runs. The table has a row for each entry of `rows`.
+void add_bound_columns(Table& table, std::vector<VariantRuns const*> const& rows);
+bool is_bound_column(TableColumn const& column);
+
 }  // namespace odradek::cli

@@ -208,6 +208,7 @@ void name_outcome(kafka::Scenario const& scenario, RunRecord& record)
 {
     record.outcome = outcome_of(record.result);
     count_required(scenario, record);
+    record.bounded = bounded_metrics(scenario, record.result);
 }
 
 void conclude(kafka::Cluster& cluster, std::string_view stopped_by, RunRecord& record)

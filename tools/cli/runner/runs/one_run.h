@@ -17,6 +17,7 @@
 #include "sim/storage/storage.h"
 #include "sim/time.h"
 #include "sim/trace/story.h"
+#include "tools/cli/runner/runs/bounded_metrics.h"
 
 namespace odradek::kafka {
 class Cluster;
@@ -81,6 +82,7 @@ struct RunRecord {
     kafka::RunResult result;
     std::vector<std::uint64_t> required_found;      // By `require` of the scenario.
     std::optional<GroupTotals> groups;              // Where a sweep keeps no more of them.
+    std::vector<BoundedMetric> bounded;
     bool has_searched_causes{false};                // The findings have those that were found.
     bool has_searched_settings{false};
     std::optional<std::vector<std::string>> symptom_lines;  // Set by --symptom.
