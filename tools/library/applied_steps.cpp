@@ -1,5 +1,6 @@
 #include "tools/library/applied_steps.h"
 
+#include <algorithm>
 #include <span>
 #include <utility>
 
@@ -13,7 +14,7 @@
 #include "model/scenario/extensions.h"
 #include "model/scenario/verbs.h"
 #include "tools/cli/runner/loading/more_steps.h"
-#include "tools/library/odradek/view.h"
+#include "tools/library/library_access.h"
 
 namespace odradek {
 
@@ -51,13 +52,8 @@ void require_same_setup(kafka::Scenario const& before, kafka::Scenario const& af
 }  // namespace
 
 AppliedSteps::AppliedSteps(std::shared_ptr<kafka::Scenario const> scenario)
-    : original_(std::move(scenario))
+    : original_(std::move(scenario)), context_(original_)
 {
-}
-
-kafka::Scenario const& AppliedSteps::extended() const
-{
-    return additions_.empty() ? *original_ : *additions_.back().extended;
 }
 
 void AppliedSteps::add(std::string_view json, sim::Instant time, kafka::Cluster& cluster)
@@ -68,25 +64,90 @@ void AppliedSteps::add(std::string_view json, sim::Instant time, kafka::Cluster&
         throw SimulationError(R"(apply: a step is a JSON object, such as )"
                               R"({"do": "crash", "target": "broker:1", "for": "10s"})");
     std::vector<std::string> warnings = warnings_;
-    auto longer = cli::with_more_steps(extended(), std::string{json}, time, "apply", &warnings);
+    auto longer = cli::with_more_steps(*context_, std::string{json}, time, "apply", &warnings);
     require_same_setup(*original_, *longer);
-    for (kafka::Step const& step :
-         std::span{longer->timeline}.subspan(extended().timeline.size())) {
+    std::vector<std::shared_ptr<kafka::Step const>> steps;
+    for (kafka::Step const& step : std::span{longer->timeline}.subspan(context_->timeline.size())) {
         auto const* const trigger = std::get_if<kafka::At>(&step.trigger);
         if (trigger == nullptr || sim::Instant{} + trigger->at != time)
             throw SimulationError(R"(apply: a step takes effect now, so it cannot have "at", )"
                                   R"("every", "when" or "after"; wait with run_for() or )"
                                   "run_until(), or put the step in the scenario's timeline");
         require_targets(step.action, time, cluster);
+        steps.push_back(std::make_shared<kafka::Step const>(step));
     }
     warnings_ = std::move(warnings);
-    additions_.push_back({cluster.events_handled(), longer});
-    cluster.lengthen_timeline(longer);
+    context_ = std::move(longer);
+    schedule(steps, cluster);
+}
+
+std::uint32_t AppliedSteps::add(kafka::Step step, kafka::Cluster& cluster)
+{
+    return schedule({std::make_shared<kafka::Step const>(std::move(step))}, cluster);
+}
+
+std::uint32_t AppliedSteps::schedule(std::vector<std::shared_ptr<kafka::Step const>> const& steps,
+                                     kafka::Cluster& cluster)
+{
+    std::uint32_t const first = cluster.add_steps(steps);
+    for (std::uint32_t i = 0; i < steps.size(); ++i)
+        additions_.push_back({cluster.events_handled(), first + i, steps[i]});
+    return first;
+}
+
+void AppliedSteps::expect_error(std::size_t addition, std::string name)
+{
+    auto step = std::make_shared<kafka::Step>(at(addition));
+    std::get<kafka::CallDetails>(step->action.with).error = std::move(name);
+    additions_[addition].step = std::move(step);
+    additions_[addition].is_error_received = true;
+}
+
+bool AppliedSteps::expects_error(std::uint32_t step_in_cluster) const
+{
+    auto const found = std::ranges::lower_bound(additions_, step_in_cluster, {}, &Addition::number);
+    return found != additions_.end() && found->number == step_in_cluster &&
+           found->is_error_received;
+}
+
+kafka::Workload AppliedSteps::read_client(std::string_view call, std::string const& name,
+                                          std::string const& json) const
+try {
+    return cli::read_workload(*original_, name, json, call);
+} catch (cli::UserError const& error) {
+    throw simulation_error(error);
+}
+
+void AppliedSteps::add_client(kafka::Workload const& workload)
+{
+    for (auto* const scenario : {&original_, &context_}) {
+        auto changed = std::make_shared<kafka::Scenario>(**scenario);
+        changed->workloads.insert(
+            std::ranges::lower_bound(changed->workloads, workload.name, {}, &kafka::Workload::name),
+            workload);
+        *scenario = std::move(changed);
+    }
+    has_added_client_ = true;
+}
+
+kafka::Cluster AppliedSteps::replay(std::uint64_t seed, kafka::Cluster::FactListener listener) const
+{
+    kafka::Cluster cluster(original_, seed);
+    cluster.listen_to_facts(std::move(listener));
+    for (Addition const& addition : additions_) {
+        while (cluster.events_handled() < addition.events_before && cluster.step()) {
+        }
+        cluster.add_steps({addition.step});
+    }
+    return cluster;
 }
 
 kafka::Scenario AppliedSteps::scenario(kafka::Cluster const& finished) const
 {
-    kafka::Scenario saved = extended();
+    kafka::Scenario saved = *context_;
+    saved.timeline.resize(original_->timeline.size());
+    for (Addition const& addition : additions_)
+        saved.timeline.push_back(*addition.step);
     saved.run.seed = finished.seed();
     saved.run.seeds = 1;
     saved.variant.clear();
@@ -107,13 +168,8 @@ kafka::Scenario AppliedSteps::scenario(kafka::Cluster const& finished) const
 AppliedSteps::Verified AppliedSteps::verified_scenario(std::uint64_t seed) const
 {
     kafka::check::OutcomeDigest simulated;
-    kafka::Cluster simulation(original_, seed);
-    simulation.listen_to_facts([&](kafka::check::Fact const& fact) { simulated.see(fact); });
-    for (Addition const& addition : additions_) {
-        while (simulation.events_handled() < addition.events_before && simulation.step()) {
-        }
-        simulation.lengthen_timeline(addition.extended);
-    }
+    kafka::Cluster simulation =
+        replay(seed, [&](kafka::check::Fact const& fact) { simulated.see(fact); });
     simulation.run();
     auto const saved = std::make_shared<kafka::Scenario const>(scenario(simulation));
     kafka::check::OutcomeDigest repeated;

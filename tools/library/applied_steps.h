@@ -1,6 +1,8 @@
-// The steps that a test has applied to a simulation, and the ordinary scenario that contains them.
+// The clients and steps that a test has added to a simulation, and the ordinary scenario that
+// contains them.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -19,8 +21,22 @@ public:
     // precedes the simultaneous events, whereas an added one follows them. If it throws, it has
     // scheduled nothing.
     void add(std::string_view json, sim::Instant time, kafka::Cluster& cluster);
-    bool empty() const { return additions_.empty(); }
+    // The same for a valid step on which no later one depends. Returns its number in the cluster.
+    std::uint32_t add(kafka::Step step, kafka::Cluster& cluster);
+    std::size_t size() const { return additions_.size(); }
+    kafka::Step const& at(std::size_t addition) const { return *additions_.at(addition).step; }
+    // The test has received this exception from a call.
+    void expect_error(std::size_t addition, std::string name);
+    bool expects_error(std::uint32_t step_in_cluster) const;
+    bool is_unchanged() const { return additions_.empty() && !has_added_client_; }
     std::vector<std::string> const& warnings() const { return warnings_; }
+
+    // Parses a workload. `call` is for the error message.
+    kafka::Workload read_client(std::string_view call, std::string const& name,
+                                std::string const& json) const;
+    void add_client(kafka::Workload const& workload);
+    // A new cluster with the added clients, and with the steps up to the last one.
+    kafka::Cluster replay(std::uint64_t seed, kafka::Cluster::FactListener listener = {}) const;
 
     // The scenario with these steps and the seed of `finished`.
     kafka::Scenario scenario(kafka::Cluster const& finished) const;
@@ -35,12 +51,17 @@ public:
 private:
     struct Addition {
         std::uint64_t events_before{0};
-        std::shared_ptr<kafka::Scenario const> extended;
+        std::uint32_t number{0};  // In the cluster.
+        std::shared_ptr<kafka::Step const> step;
+        bool is_error_received{false};
     };
-    kafka::Scenario const& extended() const;
+    std::uint32_t schedule(std::vector<std::shared_ptr<kafka::Step const>> const& steps,
+                           kafka::Cluster& cluster);
 
-    std::shared_ptr<kafka::Scenario const> original_;
+    std::shared_ptr<kafka::Scenario const> original_;  // With the added clients.
+    std::shared_ptr<kafka::Scenario const> context_;   // Also with the steps that were parsed.
     std::vector<Addition> additions_;
+    bool has_added_client_{false};
     std::vector<std::string> warnings_;
 };
 

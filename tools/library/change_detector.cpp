@@ -45,6 +45,12 @@ ChangeDetector::ChangeDetector(kafka::Cluster const& cluster)
             (roster.is_in_quorum(node) || !roster.zookeepers().empty() ? metadata_owner : 0));
 }
 
+void ChangeDetector::add_client()
+{
+    roles_.emplace_back();
+    states_.emplace_back();
+}
+
 void ChangeDetector::watch(unsigned parts, ViewSource const& source)
 {
     kafka::Cluster const& cluster = source.cluster;

@@ -16,6 +16,7 @@ namespace odradek {
 class ChangeDetector {
 public:
     explicit ChangeDetector(kafka::Cluster const& cluster);
+    void add_client();  // The cluster has one more process.
 
     // Must be called before the next event whenever the watched parts may have changed.
     void watch(unsigned parts, ViewSource const& source);

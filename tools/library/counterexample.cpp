@@ -65,15 +65,21 @@ kafka::Scenario explicit_scenario(kafka::Scenario const& scenario)
     return kafka::shrink::written_out(cluster, cluster.seed());
 }
 
-Counterexample shrink_failure(Test const& test, TestState const& failed, Run const& original)
+Counterexample shrink_failure(Test const& original_test, TestState const& failed,
+                              Run const& original)
 {
     kafka::Scenario const whole = failed.steps().scenario(failed.cluster());
     Counterexample found{original, original, kafka::concise_json(whole)};
     cli::RunRecord const record = record_of(failed);
     std::optional<cli::ShrinkTarget> const target =
         cli::choose_target(cli::shrink_targets(record), "", failed.properties().violated_names());
-    if (!target || target->stops_run)
+    // The results of a client's calls decide what its test does next, so that cannot be repeated.
+    bool const drives_clients = !failed.calls().empty();
+    if (!target || target->stops_run ||
+        (drives_clients &&
+         std::ranges::contains(failed.properties().violated_names(), target->name)))
         return found;
+    Test const test = drives_clients ? Test{&Simulation::finish} : original_test;
     cli::Failing start{explicit_scenario(whole), *target, record.result.events,
                        cli::spot_of(*target, record)};
     cli::expect_only(start.scenario, start.breach);

@@ -12,6 +12,7 @@
 
 #include "model/scenario/units.h"
 #include "sim/ensure.h"
+#include "tools/library/json_calls.h"
 #include "tools/library/simulation_state.h"
 #include "tools/library/view_queries.h"
 
@@ -21,7 +22,7 @@ namespace {
 
 using nlohmann::json;
 
-constexpr int json_lines_version = 2;
+constexpr int json_lines_version = 3;
 
 json run_json(Run const& run)
 {
@@ -257,6 +258,11 @@ json LineServer::perform_on(Simulation& simulation, std::string const& op, json 
         return independent(RemoteProperty{this, request.at("property").get<int>()});
     };
     auto const text = [&] { return request.at("text").get<std::string>(); };
+    if (is_client_request(op))
+        return perform_client_request(simulation, op, request, [this](json const& message) {
+            ScopedValue<std::uint64_t> const scope(driven_, driven_);
+            return call_client(message);
+        });
     if (op == "run_until")
         return simulation.run_until(property(), requested_duration(request)).count();
     if (op == "apply")

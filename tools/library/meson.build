@@ -26,7 +26,9 @@ gallery_lib = static_library('gallery', gallery_source,
 api_lib = static_library('api',
   'applied_steps.cpp',
   'change_detector.cpp',
+  'client_calls.cpp',
   'client_history.cpp',
+  'clients.cpp',
   'counterexample.cpp',
   'odradek.cpp',
   'operation_list.cpp',
@@ -42,7 +44,7 @@ api_lib = static_library('api',
   dependencies: base_header_deps,
   build_by_default: false,
 )
-json_lines_sources = files('json_lines.cpp', 'view_queries.cpp')
+json_lines_sources = files('json_calls.cpp', 'json_lines.cpp', 'view_queries.cpp')
 
 # The parts of the command line that the API uses.
 cli_parts_lib = static_library('cli_parts',
@@ -79,7 +81,7 @@ odradek_library = static_library('odradek',
   dependencies: [fmt_dep, dl_dep, threads_dep],
   install: true,
 )
-install_headers('odradek/odradek.h', 'odradek/property.h', 'odradek/simulation.h',
+install_headers('odradek/clients.h', 'odradek/odradek.h', 'odradek/property.h', 'odradek/simulation.h',
   'odradek/view.h', subdir: 'odradek')
 
 # For a project that has this one as a subproject.

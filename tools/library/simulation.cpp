@@ -118,6 +118,28 @@ View const& Simulation::view() const { return state().view(); }
 std::uint64_t Simulation::seed() const { return state().cluster().seed(); }
 Run Simulation::finish() { return state().finish(); }
 
+Producer Simulation::producer(std::string const& name)
+{
+    return Producer(state().calls().client(ClientCalls::Role::producer, name, {}, {}));
+}
+
+Producer Simulation::producer(std::string const& name, ClientConfig const& config,
+                              ClientLibrary library)
+{
+    return Producer(state().calls().client(ClientCalls::Role::producer, name, config, library));
+}
+
+Consumer Simulation::consumer(std::string const& name)
+{
+    return Consumer(state().calls().client(ClientCalls::Role::consumer, name, {}, {}));
+}
+
+Consumer Simulation::consumer(std::string const& name, ClientConfig const& config,
+                              ClientLibrary library)
+{
+    return Consumer(state().calls().client(ClientCalls::Role::consumer, name, config, library));
+}
+
 Simulation Simulation::copy() const
 {
     state().require_copyable();

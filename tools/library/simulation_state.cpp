@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <exception>
 #include <iostream>
+#include <memory>
 #include <set>
 #include <span>
 #include <utility>
@@ -13,6 +14,7 @@
 
 #include "model/analysis/explain/deed_words.h"
 #include "model/cluster/findings/finding_list.h"
+#include "model/cluster/outcome/call_notices.h"
 #include "model/scenario/units.h"
 #include "tools/cli/runner/runs/stepping.h"
 
@@ -62,6 +64,7 @@ Simulation::State::State(State const& other)
       source_{cluster_, &history_, &changes_.metadata(), other.source_.now},
       steps_(other.steps_),
       properties_(other.properties_),
+      calls_(std::make_shared<ClientCalls>(*other.calls_, *this)),
       lead_(other.lead_),
       result_(other.result_),
       run_(other.run_)
@@ -111,6 +114,7 @@ void Simulation::State::require_copyable() const
 {
     if (properties_.is_evaluating())
         throw SimulationError("copy: a property can only read the view");
+    require_outside_listener("copy");
     if (!run_)
         properties_.require_independent();
     if (storage_)
@@ -131,6 +135,12 @@ void Simulation::State::require_running(std::string_view call) const
             "its result",
             call, sim::to_string(cluster_.now()), cluster_.events_handled(),
             cluster_.scenario().run.max_events));
+}
+
+void Simulation::State::require_outside_listener(std::string_view call) const
+{
+    if (calls_->is_in_listener())
+        throw SimulationError(fmt::format("{}: a rebalance listener cannot call this", call));
 }
 
 void Simulation::State::check(unsigned changed)
@@ -161,7 +171,7 @@ bool Simulation::State::step()
     // A deadline can expire between two events, in a state that the second one ends.
     if ((changes_.watched() & state_part::clock) != 0) {
         pass_time(std::min(cluster_.next_event_time() - one_nanosecond, cluster_.end()));
-        if (properties_.is_condition_met())
+        if (properties_.is_condition_met() && !calls_->is_in_listener())
             return false;
     }
     bool const continues = cluster_.step();
@@ -173,8 +183,18 @@ bool Simulation::State::step()
 
 void Simulation::State::advance(sim::Instant time)
 {
-    cli::step_until(cluster_, time, [this] { return step(); });
-    if (!cluster_.over() && !properties_.is_condition_met())
+    // A listener's own calls cannot wait for the condition of run_until().
+    auto const is_awaited = [this] {
+        return properties_.is_condition_met() && !calls_->is_in_listener();
+    };
+    do {
+        calls_->run_listeners();
+        if (is_awaited())
+            return;
+        cli::step_until(cluster_, time, [this] { return step() && !calls_->has_due_listener(); });
+    } while (!cluster_.over() &&
+             (calls_->has_due_listener() || cluster_.next_event_time() <= time));
+    if (!cluster_.over() && !is_awaited())
         pass_time(time);
 }
 
@@ -207,6 +227,7 @@ void Simulation::State::run_for(sim::Duration duration)
 sim::Duration Simulation::State::run_until(Property condition, sim::Duration timeout)
 {
     require_running("run_until");
+    require_outside_listener("run_until");
     require_not_negative(timeout, "run_until");
     sim::Instant const start = source_.now;
     sim::Duration const left = cluster_.heal_time() - (start - lead_);
@@ -233,28 +254,112 @@ sim::Duration Simulation::State::run_until(Property condition, sim::Duration tim
     return source_.now - start;
 }
 
+bool Simulation::State::accepts_steps() const
+{
+    constexpr sim::Duration margin{1'000};  // For the search for a free time.
+    return !run_ && !cluster_.over() && source_.now + margin < cluster_.heal_time();
+}
+
+sim::Instant Simulation::State::reach_free_time(std::string_view call)
+{
+    require_running(call);
+    if (mode_ != Mode::test)
+        throw SimulationError(fmt::format("{}: the scenario already has the test's calls", call));
+    check(state_part::all);
+    sim::Instant const start = source_.now;
+    // Listeners run meanwhile, and can take any time.
+    while (!cluster_.over() && (calls_->has_due_listener() ||
+                                cluster_.next_event_time() <= source_.now + one_nanosecond))
+        advance(std::min(cluster_.next_event_time(), source_.now + one_nanosecond));
+    lead_ = lead_ + (source_.now - start);
+    require_running(call);
+    sim::Instant const time =
+        cluster_.now() == source_.now ? source_.now + one_nanosecond : source_.now;
+    if (time >= cluster_.heal_time())
+        throw SimulationError(fmt::format("{}: run.duration ({}) is over; raise it in the scenario",
+                                          call,
+                                          kafka::duration_text(cluster_.scenario().run.duration)));
+    return time;
+}
+
+void Simulation::State::pass_step_time(sim::Instant time)
+{
+    lead_ = lead_ + (time - source_.now);
+    cli::step_until(cluster_, time, [this] {
+        step();
+        return true;
+    });
+    pass_time(time);
+}
+
+void Simulation::State::wait_for_call(std::string_view call, std::function<bool()> const& has_ended)
+{
+    require_running(call);
+    sim::Instant const start = source_.now;
+    for (calls_->run_listeners(); !has_ended(); calls_->run_listeners()) {
+        require_running(call);
+        if (cluster_.next_event_time() >= cluster_.heal_time())
+            throw WaitTimeout(fmt::format(
+                "{}: the call did not end between {} and the end of run.duration ({}) (seed {})",
+                call, sim::to_string(start), kafka::duration_text(cluster_.scenario().run.duration),
+                cluster_.seed()));
+        step();
+    }
+    if (source_.now != start)
+        lead_ = {};
+}
+
+// A cluster creates its processes at the start, so this builds another one with the same past.
+void Simulation::State::add_client(std::string_view call, std::string const& name,
+                                   std::string const& json)
+{
+    require_outside_listener(call);
+    if (storage_)
+        throw SimulationError(fmt::format(
+            R"({}: a simulation on the {} backend cannot add a client; declare {} in "workloads", )"
+            R"(with the type "scripted-{}")",
+            call, storage_->name(), name, call));
+    kafka::Workload workload = steps_.read_client(call, name, json);
+    sim::Instant const time = reach_free_time(call);
+    workload.start = time - sim::Instant{};
+    AppliedSteps extended = steps_;
+    extended.add_client(workload);
+    kafka::Cluster rebuilt = extended.replay(cluster_.seed());
+    while (rebuilt.events_handled() < cluster_.events_handled() && rebuilt.step()) {
+    }
+    if (rebuilt.now() != cluster_.now() || rebuilt.network_bytes() != cluster_.network_bytes())
+        throw SimulationError(fmt::format(
+            R"({}: a further client would have changed the run so far; declare {} in "workloads", )"
+            R"(with the type "scripted-{}")",
+            call, name, call));
+    std::vector<std::string> const violated = properties_.violated_names();
+    for (kafka::check::Violation const& violation : cluster_.violations())
+        if (violation.is_property && std::ranges::contains(violated, violation.name))
+            rebuilt.verdicts().property_violated(violation.name, violation);
+    steps_ = std::move(extended);
+    // The view refers to the cluster, so that must keep its address.
+    std::destroy_at(&cluster_);
+    std::construct_at(&cluster_, std::move(rebuilt));
+    listen();
+    changes_.add_client();
+    pass_step_time(time);
+}
+
 std::vector<std::string> Simulation::State::apply(std::string_view json)
 {
-    require_running("apply");
-    check(state_part::all);
-    if (mode_ != Mode::test)
+    if (mode_ != Mode::test) {
+        require_running("apply");
+        check(state_part::all);
         return {};
-    sim::Instant const start = source_.now;
-    sim::Instant time = start;
-    while (!cluster_.over() && (cluster_.now() == time || cluster_.next_event_time() <= time)) {
-        advance(time);
-        time = time + one_nanosecond;
     }
-    lead_ = lead_ + (source_.now - start);
-    require_running("apply");
+    sim::Instant const time = reach_free_time("apply");
     std::size_t const applied_before = cluster_.deeds().size();
     try {
         steps_.add(json, time, cluster_);
     } catch (cli::UserError const& error) {
         throw simulation_error(error);
     }
-    lead_ = lead_ + (time - source_.now);
-    advance(time);
+    pass_step_time(time);
     std::set<std::string> processes;
     for (kafka::Deed const& action : std::span{cluster_.deeds()}.subspan(applied_before))
         if (!action.chaos && action.step >= cluster_.scenario().timeline.size())
@@ -278,10 +383,16 @@ Run const& Simulation::State::finish()
         throw SimulationError("finish: a property can only read the view");
     if (run_)
         return *run_;
+    require_outside_listener("finish");
     check(state_part::all);
-    while (step()) {
-    }
+    do
+        calls_->run_listeners();
+    while (step());
     result_ = cluster_.run();
+    std::erase_if(result_.findings, [&](kafka::Finding const& finding) {
+        return finding.is_notice() && finding.name == kafka::call_failed_notice &&
+               steps_.expects_error(*finding.step);
+    });
     if (result_.inconclusive_because.empty())
         properties_.check_end(source_, cluster_);
     if (storage_)
@@ -296,7 +407,8 @@ Run const& Simulation::State::finish()
     run_ = public_run(repetition, result_);
     doubt_unreached({&result_.findings, 1}, {&*run_, 1});
     // The command knows neither the applied steps, nor the properties, nor the backend.
-    bool const is_repeatable = steps_.empty() && properties_.violated_names().empty() && !storage_;
+    bool const is_repeatable =
+        steps_.is_unchanged() && properties_.violated_names().empty() && !storage_;
     run_->repeat = is_repeatable ? repeat_ : "";
     return *run_;
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -11,6 +12,7 @@
 #include "sim/storage/storage.h"
 #include "tools/library/applied_steps.h"
 #include "tools/library/change_detector.h"
+#include "tools/library/client_calls.h"
 #include "tools/library/client_history.h"
 #include "tools/library/library_access.h"
 #include "tools/library/property_set.h"
@@ -39,9 +41,21 @@ public:
     std::string unreported() const;
     void leave_unreported_to_client() { fails_if_unreported_ = false; }
 
+    // -- For ClientCalls. `call` is for error messages.
+    ClientCalls& calls() const { return *calls_; }
+    void add_client(std::string_view call, std::string const& name, std::string const& json);
+    bool accepts_steps() const;
+    // Advances to the next time at which no other event is due, for add_step() and
+    // pass_step_time().
+    sim::Instant reach_free_time(std::string_view call);
+    std::uint32_t add_step(kafka::Step step) { return steps_.add(std::move(step), cluster_); }
+    void pass_step_time(sim::Instant time);
+    void wait_for_call(std::string_view call, std::function<bool()> const& has_ended);
+
     View const& view() const { return view_; }
     kafka::Cluster const& cluster() const { return cluster_; }
     AppliedSteps const& steps() const { return steps_; }
+    AppliedSteps& steps() { return steps_; }
     PropertySet const& properties() const { return properties_; }
     bool is_finished() const { return run_.has_value(); }
     kafka::RunResult const& result() const { return result_; }  // Requires finish().
@@ -53,6 +67,7 @@ private:
     void pass_time(sim::Instant time);
     bool step();
     void advance(sim::Instant time);
+    void require_outside_listener(std::string_view call) const;
     void close_storage();
 
     Mode mode_;
@@ -66,6 +81,7 @@ private:
     View view_{source_};
     AppliedSteps steps_;
     PropertySet properties_;
+    std::shared_ptr<ClientCalls> calls_{std::make_shared<ClientCalls>(*this)};
     // The time that apply() has taken. The next wait is that much shorter, to end at a round time.
     sim::Duration lead_{};
     kafka::RunResult result_;

@@ -166,6 +166,17 @@ std::optional<kafka::view::Replica> find_leader(ViewSource const& source,
     return std::nullopt;
 }
 
+template <class Entry>
+std::vector<Entry> require_any(std::vector<Entry> entries, ViewSource const& source,
+                               std::string_view kind)
+{
+    if (entries.empty())
+        record_missing(source, kind);
+    return entries;
+}
+
+}  // namespace
+
 View::Record record_value(kafka::RecordBatch const& batch, std::int32_t place,
                           kafka::Names const& names)
 {
@@ -190,17 +201,6 @@ View::Record record_value(kafka::RecordBatch const& batch, std::int32_t place,
         record.value = batch.value_text(place);
     return record;
 }
-
-template <class Entry>
-std::vector<Entry> require_any(std::vector<Entry> entries, ViewSource const& source,
-                               std::string_view kind)
-{
-    if (entries.empty())
-        record_missing(source, kind);
-    return entries;
-}
-
-}  // namespace
 
 SimulationError unknown_name(std::string_view kind, std::string_view name,
                              std::vector<std::string> const& known)

@@ -54,6 +54,10 @@ struct TopicPending : SimulationError {
     using SimulationError::SimulationError;
 };
 
+// The record at that place of the batch, without its transaction's state.
+View::Record record_value(kafka::RecordBatch const& batch, std::int32_t place,
+                          kafka::Names const& names);
+
 // "unknown topic "ordrs"; did you mean "orders"?"
 SimulationError unknown_name(std::string_view kind, std::string_view name,
                              std::vector<std::string> const& known);

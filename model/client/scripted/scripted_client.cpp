@@ -11,8 +11,10 @@ namespace odradek::kafka {
 void ScriptedClient::on_start(Env const& env, Out& out)
 {
     for (auto& [id, outcome] : outcomes_)
-        if (!outcome.is_done)
+        if (!outcome.is_done) {
+            outcome.is_thrown = !outcome.has_returned;
             complete(id, client_killed(), out);
+        }
     program_ = listener_ = {};
     is_closed_ = is_used_ = is_exiting_ = false;
     armed_ = Instant::never();
@@ -137,7 +139,7 @@ ScriptedClient::Progress ScriptedClient::succeed(Turn const& turn)
 
 ScriptedClient::Progress ScriptedClient::fail(Turn const& turn, CallError error)
 {
-    complete(turn.call.id, std::move(error), turn.out);
+    complete(turn.call.id, std::move(error), turn.out).is_thrown = true;
     return Progress::returned;
 }
 

@@ -38,6 +38,7 @@ struct CallOutcome {
     bool has_returned{false};
     bool is_done{false};  // Later than the return for send() and commitAsync().
     std::optional<CallError> error{};
+    bool is_thrown{false};  // Otherwise only its future has the error.
     // An application must look at this error. It need not for an asynchronous commit, or for a
     // send whose transaction reports it.
     bool is_error_essential{true};

@@ -131,8 +131,14 @@ ScriptedClient::Progress ScriptedProducer::send(Turn const& turn)
 {
     CallDetails& details = turn.call.details;
     if (turn.call.stage++ == 0) {
-        if (std::optional<CallError> error = refusal(CallMethod::send))
-            return refuse(turn, std::move(*error));
+        if (std::optional<CallError> error = refusal(CallMethod::send)) {
+            // KafkaProducer.doSend puts an ApiException into the future.
+            bool const is_thrown =
+                error->name == "KafkaException" || error->name == "IllegalStateException";
+            refuse(turn, std::move(*error));
+            turn.outcome.is_thrown = turn.outcome.is_error_essential = is_thrown;
+            return Progress::returned;
+        }
         GivenRecord record;
         record.key = std::move(details.key);
         record.value = std::move(details.value);

@@ -37,13 +37,21 @@ std::string unexpected_outcome(CallDetails const& call, CallOutcome const* outco
 
 CallOutcome const* outcome_of_call(Situation const& cluster, NodeId client, CallId id)
 {
-    static CallOutcome const killed{
-        .has_returned = true, .is_done = true, .error = client_killed()};
+    auto const killed = [](bool is_thrown) {
+        return CallOutcome{.has_returned = true,
+                           .is_done = true,
+                           .error = client_killed(),
+                           .is_thrown = is_thrown};
+    };
+    static CallOutcome const killed_in_call = killed(true);
+    static CallOutcome const killed_after_call = killed(false);
     auto const& outcomes = cluster.engine.process(client).as<ScriptedClient>()->outcomes();
     auto const found = outcomes.find(id);
     if (found == outcomes.end())
         return nullptr;
-    return found->second.is_done || cluster.engine.running(client) ? &found->second : &killed;
+    if (found->second.is_done || cluster.engine.running(client))
+        return &found->second;
+    return found->second.has_returned ? &killed_after_call : &killed_in_call;
 }
 
 void add_call_notices(TimelineState const& steps, Situation const& cluster, Findings& notices)

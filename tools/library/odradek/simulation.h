@@ -22,6 +22,7 @@
 #include <string_view>
 #include <vector>
 
+#include <odradek/clients.h>
 #include <odradek/odradek.h>
 #include <odradek/property.h>
 #include <odradek/view.h>
@@ -73,6 +74,15 @@ public:
     // targeted processes. The clock can advance by a few nanoseconds.
     std::vector<std::string> apply(std::string_view json);
 
+    // Adds a client that the test drives, which repeats the run so far. If it exists, this returns
+    // it; with its configuration, that also opens a new instance after close().
+    Producer producer(std::string const& name);
+    Producer producer(std::string const& name, ClientConfig const& config,
+                      ClientLibrary library = ClientLibrary::java);
+    Consumer consumer(std::string const& name);
+    Consumer consumer(std::string const& name, ClientConfig const& config,
+                      ClientLibrary library = ClientLibrary::java);
+
     View const& view() const;
     std::uint64_t seed() const;
     // An independent simulation with the same past and copies of the properties. It needs the
@@ -111,7 +121,8 @@ using Test = std::function<Run(Simulation&)>;
 
 // Runs the test with each seed, and shrinks the first run that does not pass. While shrinking, the
 // test runs on scenarios that already contain its steps, so apply() does nothing and the waits end
-// without an error. The test should therefore assert only through properties.
+// without an error. The test should therefore assert only through properties. If it drives
+// clients, shrinking replays its calls without it, so a violated property of its own is not shrunk.
 [[nodiscard]] std::optional<Counterexample> find_counterexample(Scenario const& scenario,
                                                                 Seeds seeds, Test const& test);
 

@@ -53,16 +53,18 @@ bool has_trigger(Json const& step)
 std::shared_ptr<kafka::Scenario const> read_with(kafka::Scenario const& scenario,
                                                  std::vector<std::string> set,
                                                  std::string_view prefix, std::string_view option,
-                                                 std::vector<std::string>* warnings = nullptr)
+                                                 std::vector<std::string>* warnings = nullptr,
+                                                 bool is_lenient = true)
 {
     kafka::ReadOptions options;
-    options.lenient_config = true;
+    options.lenient_config = is_lenient;
     options.set = std::move(set);
     kafka::ReadResult read =
         kafka::read_scenario(kafka::resolved_json(scenario), scenario.name, options);
     std::string problems;
     for (kafka::Diagnostic const& wrong : read.diagnostics) {
-        if (wrong.severity != kafka::Severity::error) {
+        if (wrong.severity != kafka::Severity::error &&
+            (is_lenient || !wrong.is_doubt || wrong.file == scenario.name)) {
             if (warnings != nullptr && wrong.file != scenario.name)
                 warnings->push_back(wrong.message +
                                     (wrong.suggestion.empty() ? "" : "; " + wrong.suggestion));
@@ -138,6 +140,19 @@ std::shared_ptr<kafka::Scenario const> with_more_steps(kafka::Scenario const& sc
         read_with(scenario, step_settings(given, number, now, option), first, option, warnings);
     refuse_new_processes(scenario, *longer, option);
     return longer;
+}
+
+kafka::Workload read_workload(kafka::Scenario const& scenario, std::string const& name,
+                              std::string const& json, std::string_view option)
+{
+    // A name can contain characters that a pointer would have to escape.
+    Json workloads = Json::parse(kafka::resolved_json(scenario)).value("workloads", Json::object());
+    workloads[name] = Json::parse(json);
+    auto const read = read_with(scenario, {"/workloads=" + workloads.dump()}, "/workloads/" + name,
+                                option, nullptr, false);
+    kafka::Workload workload = *std::ranges::find(read->workloads, name, &kafka::Workload::name);
+    workload.source = {};
+    return workload;
 }
 
 std::shared_ptr<kafka::Condition const>

@@ -25,6 +25,10 @@ std::shared_ptr<kafka::Scenario const> with_settings(kafka::Scenario const& scen
                                                      std::vector<std::string> set,
                                                      std::string_view option);
 
+// A workload that could be added to the scenario under that name. UserError (65) as above.
+kafka::Workload read_workload(kafka::Scenario const& scenario, std::string const& name,
+                              std::string const& json, std::string_view option);
+
 // A condition as `when` has it, or the name of an event alone. UserError (65) as above.
 std::shared_ptr<kafka::Condition const>
 read_condition(kafka::Scenario const& scenario, std::string const& given, std::string_view option);

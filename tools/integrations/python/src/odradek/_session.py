@@ -15,7 +15,7 @@ from typing import Any
 from . import _unreported
 from ._program import REMEDY, Failure, OdradekError, find_program
 
-_VERSION = 2
+_VERSION = 3
 
 Message = dict[str, Any]
 
