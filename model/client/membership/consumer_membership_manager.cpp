@@ -112,8 +112,12 @@ void ConsumerMembershipManager::invoke_callback(GroupTurn const& context, Callba
     switch (callback.kind) {
     case Callback::Kind::revoked:
         revoke_or_lose(context, callback.partitions, true);
+        // The Java client keeps the partitions of an aborted reconciliation, and reports them again
+        // as lost. librdkafka's incremental_unassign() has removed them in the callback.
         if (!reconciliation_.aborted(membership_))
             begin_assignment(context);
+        else if (context.config.is_librdkafka)
+            set_assigned(context, without(assigned_, callback.partitions));
         return;
     case Callback::Kind::assigned: {
         std::vector<TopicPartition> const target = reconciliation_.to;
@@ -137,7 +141,8 @@ void ConsumerMembershipManager::invoke_callback(GroupTurn const& context, Callba
         return;
     }
     case Callback::Kind::lost:
-        revoke_or_lose(context, assigned_, false);
+        if (!assigned_.empty())
+            revoke_or_lose(context, assigned_, false);
         release_assignment(context);
         return;
     }
