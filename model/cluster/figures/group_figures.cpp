@@ -143,13 +143,15 @@ void GroupFigures::assigned(sim::Instant now, PartitionsAssigned const& fact)
     Group& group = groups_.of_group(fact.group);
     for (TopicPartition const id : fact.owned) {
         Owned& partition = group.partitions[id];
+        if (!partition.owners.insert(fact.client).second)
+            continue;
         if (partition.idle_since)
             group.result.idle =
                 group.result.idle + idle_time(fact.group, id.topic, *partition.idle_since, now);
         partition.idle_since.reset();
         if (partition.before && *partition.before != fact.client)
             ++group.result.moved;
-        partition.owner = partition.before = fact.client;
+        partition.before = fact.client;
     }
     if (fact.owned.empty())
         return;
@@ -159,19 +161,20 @@ void GroupFigures::assigned(sim::Instant now, PartitionsAssigned const& fact)
             group.result.stopped[fact.client] + (now - stopped.mapped());
 }
 
+void GroupFigures::Owned::release(sim::Instant now, std::uint32_t client)
+{
+    if (owners.erase(client) != 0 && owners.empty())
+        idle_since = now;
+}
+
 void GroupFigures::gave_back(sim::Instant now, std::string const& name, std::uint32_t client,
                              std::vector<TopicPartition> const& partitions)
 {
     Group& group = groups_.of_group(name);
-    for (TopicPartition const id : partitions) {
-        Owned& partition = group.partitions[id];
-        if (partition.owner != client)
-            continue;  // Somebody else has it already.
-        partition.owner.reset();
-        partition.idle_since = now;
-    }
-    bool const any = std::any_of(group.partitions.begin(), group.partitions.end(),
-                                 [&](auto const& entry) { return entry.second.owner == client; });
+    for (TopicPartition const id : partitions)
+        group.partitions[id].release(now, client);
+    bool const any = std::ranges::any_of(
+        group.partitions, [&](auto const& entry) { return entry.second.owners.contains(client); });
     if (!any && group.working.erase(client) != 0)
         group.stopped.emplace(client, now);
 }
@@ -182,10 +185,7 @@ void GroupFigures::gone(sim::Instant now, std::uint32_t client)
         return;
     Group& group = groups_.of_client(client);
     for (auto& [id, partition] : group.partitions)
-        if (partition.owner == client) {
-            partition.owner.reset();
-            partition.idle_since = now;
-        }
+        partition.release(now, client);
     group.work.abandon(client);
     group.working.erase(client);
     group.stopped.erase(client);

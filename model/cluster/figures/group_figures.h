@@ -51,12 +51,15 @@ public:
 
 private:
     struct Owned {
-        std::optional<std::uint32_t> owner;
+        // A member that was removed from the group reads on until it learns of that.
+        std::set<std::uint32_t> owners;
         std::optional<std::uint32_t> before;     // Who had it last.
         std::optional<sim::Instant> idle_since;  // Nobody has had it.
         std::int64_t committed{-1};
         std::pair<Epoch, Offset> commit{no_epoch,
                                         no_offset};  // Its record in the coordinator's log.
+
+        void release(sim::Instant now, std::uint32_t client);
     };
     struct Group {
         GroupResult result;
