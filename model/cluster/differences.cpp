@@ -12,6 +12,9 @@
 
 #include "model/base/config/values.h"
 #include "model/cluster/process.h"
+#include "model/kafka/coordinator/legacy_coordinator.h"
+#include "model/scenario/conditions/metric_table.h"
+#include "model/scenario/conditions/needs.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/sections/verdict_impact.h"
 #include "model/scenario/verbs.h"
@@ -39,6 +42,7 @@ bool subscribes_or_produces(Workload const& workload, std::string const& topic)
     return producer != nullptr && has(producer->topics);
 }
 
+// Unlike Need::consumer_protocol, this includes a consumer that uses assign() and joins no group.
 bool has_consumer_protocol(Workload const& workload)
 {
     auto const is_set = [](ConfigMap const& config) {
@@ -49,14 +53,6 @@ bool has_consumer_protocol(Workload const& workload)
         return is_set(transform->consumer_config);
     auto const* const reader = std::get_if<ReaderWorkload>(&workload.is);
     return reader != nullptr && is_set(reader->config);
-}
-
-bool uses_transactions(Workload const& workload)
-{
-    if (auto const* const transform = std::get_if<TransformWorkload>(&workload.is))
-        return transform->producer_config.contains("transactional.id");
-    auto const* const producer = std::get_if<ProducerWorkload>(&workload.is);
-    return producer != nullptr && producer->config.contains("transactional.id");
 }
 
 // Empty if the kind has a row in the table of tools/manual/guides/real-kafka.md, or is no fault.
@@ -77,6 +73,11 @@ std::string uncompared_fault_kind(Action const& action)
                : "";
 }
 
+bool is_measured_bound(MetricBound const& bound)
+{
+    return bound.metric != "partition.single-failure.time";
+}
+
 bool is_in_scope(DoubtScope scope, Action const& action)
 {
     auto const names_rack = [](Selector const& selector) {
@@ -90,8 +91,9 @@ bool is_in_scope(DoubtScope scope, Action const& action)
 
 class DifferenceReview {
 public:
-    DifferenceReview(RunHistory const& run_history, Situation const& cluster)
-        : run_history_(run_history), cluster_(cluster), scenario_(cluster.scenario)
+    DifferenceReview(RunHistory const& run_history, RunResult const& result,
+                     Situation const& cluster)
+        : run_history_(run_history), result_(result), cluster_(cluster), scenario_(cluster.scenario)
     {
     }
 
@@ -104,17 +106,28 @@ public:
         for (auto const& [name, history] : topics_)
             review_topic(name, history);
         review_features();
+        review_startups();
+        review_timed_out_commits();
         review_fault_kinds();
         review_doubts();
         if (scenario_.cluster.has_machines() &&
-            std::ranges::any_of(scenario_.expect.metrics, [](MetricBound const& bound) {
-                return bound.metric != "partition.single-failure.time";
-            }))
+            std::ranges::any_of(scenario_.expect.metrics, is_measured_bound))
             review_performance();
         return std::move(notices_);
     }
 
 private:
+    // Whether a bound applies to more than a metric's final value.
+    bool has_bounds_over_time() const
+    {
+        auto const is_final = [](Bound const& limit) { return limit.of == Statistic::last; };
+        return std::ranges::any_of(scenario_.expect.metrics, [&](MetricBound const& bound) {
+            return is_measured_bound(bound) &&
+                   (bound.window || metric_row(bound.metric).is_distribution() ||
+                    !std::ranges::all_of(bound.bounds, is_final));
+        });
+    }
+
     // An applied step has lost its selectors, so the timeline is searched.
     bool concerns_run(DoubtScope scope) const
     {
@@ -183,6 +196,15 @@ private:
             topics_[deleted->topic].deleted = step.at;
         } else if (auto const* const config = std::get_if<ConfigDetails>(&details)) {
             review_config_change(config->set);
+        } else if ((step.action.verb == Verb::delete_offsets ||
+                    step.action.verb == Verb::delete_group) &&
+                   has_legacy_coordinator(scenario_.run.kafka, broker_config()) &&
+                   !succeeded(step)) {
+            add_difference(
+                std::string{to_string(step.action.verb)},
+                "a deletion of offsets or of a group waits for replication, as in Kafka 4",
+                VerdictImpact::harmless("both append the tombstone at once, so the wait can only "
+                                        "make the step fail"));
         }
     }
 
@@ -259,7 +281,7 @@ private:
                     "offsets of the recreated topic " + name +
                         " are committed and deleted as in Kafka 4.1",
                     VerdictImpact::doubt(DoubtScope::all, "confirm the result with --real"));
-            if (uses_transactions(workload))
+            if (!transactional_id_of(workload).empty())
                 add_difference(name,
                                "a transaction that was open when topic " + name +
                                    " was recreated can block for longer",
@@ -297,6 +319,40 @@ private:
                     VerdictImpact::doubt(DoubtScope::all, "confirm the result with --real"));
     }
 
+    void review_startups()
+    {
+        for (auto const& [node, reason, at] : run_history_.incidents.retried_startups())
+            add_difference(
+                cluster_.name(node),
+                fmt::format("{} retried its startup where Kafka would exit at {}: {}",
+                            cluster_.name(node), to_string(at), reason),
+                has_bounds_over_time()
+                    ? VerdictImpact::doubt(DoubtScope::all,
+                                           "start it when ZooKeeper is available and "
+                                           "zookeeper.session.timeout.ms has passed")
+                    : VerdictImpact::harmless("Kafka does the same if the broker is started again, "
+                                              "and the step asks for a running broker"));
+    }
+
+    void review_timed_out_commits()
+    {
+        bool const bounds_progress =
+            std::ranges::any_of(scenario_.expect.metrics, [](MetricBound const& bound) {
+                return bound.metric == "group.records.repeated" ||
+                       bound.metric.starts_with("consume");
+            });
+        for (ClientErrorResult const& error : result_.client_errors)
+            if (error.call == "commit" && error.error == to_string(Error::request_timed_out) &&
+                has_legacy_coordinator(scenario_.run.kafka, broker_config()))
+                add_difference(
+                    error.workload,
+                    "a commit that timed out takes effect when it is replicated, as in Kafka 4",
+                    bounds_progress
+                        ? VerdictImpact::doubt(DoubtScope::all, "confirm the result with --real")
+                        : VerdictImpact::harmless(
+                              "the invariants allow both outcomes of a commit that failed"));
+    }
+
     void review_fault_kinds()
     {
         std::vector<check::Violation> const& violations = run_history_.judges.violations();
@@ -326,6 +382,7 @@ private:
     }
 
     RunHistory const& run_history_;
+    RunResult const& result_;
     Situation const& cluster_;
     Scenario const& scenario_;
     std::map<std::string, TopicHistory> topics_;
@@ -334,9 +391,10 @@ private:
 
 }  // namespace
 
-Findings difference_notices(RunHistory const& run_history, Situation const& cluster)
+Findings difference_notices(RunHistory const& run_history, RunResult const& result,
+                            Situation const& cluster)
 {
-    return DifferenceReview(run_history, cluster).notices();
+    return DifferenceReview(run_history, result, cluster).notices();
 }
 
 }  // namespace odradek::kafka

@@ -8,6 +8,7 @@
 
 namespace odradek::kafka {
 
-Findings difference_notices(RunHistory const& run_history, Situation const& cluster);
+Findings difference_notices(RunHistory const& run_history, RunResult const& result,
+                            Situation const& cluster);
 
 }  // namespace odradek::kafka

@@ -70,6 +70,22 @@ class CommitsBelowMinIsr(unittest.TestCase):
                 self.assertIn(error, story(scenario(consumer, steps=[stall])))
                 self.assertNotIn(error, story(scenario(consumer, "4.4", steps=[stall])))
 
+    def test_a_run_reports_where_the_legacy_coordinator_follows_kafka_4(self):
+        def differences(case, code):
+            found = first_run(case, code=code)["notices"]
+            return [notice["about"] for notice in found if notice["name"] == "model-differs"]
+
+        stall = {"at": "15s", "do": "partition", "between": ["broker:1", "broker:2"], "for": "9s"}
+        delete = {"at": "16s", "do": "delete-group", "with": {"group": "billing"}}
+        repeats = {"metrics": [{"metric": "group.records.repeated", "total": {"max": 1000}}]}
+        self.assertEqual(differences(scenario(GROUP, steps=[stall]), 0), ["billing"])
+        self.assertEqual(differences(scenario(GROUP, steps=[stall]) | {"expect": repeats}, 2),
+                         ["billing"])
+        self.assertEqual(
+            differences(scenario(GROUP, "4.4", steps=[stall]) | {"expect": repeats}, 0), [])
+        stopped = scenario({**GROUP, "stop": "10s"}, steps=[stall, delete])
+        self.assertEqual(differences(stopped, (0, 2)), ["delete-group"])
+
     def test_the_new_coordinator_appends_them_and_can_reorder_them(self):
         enabled = {**LEGACY["kraft"],
                    "config": {"group.coordinator.rebalance.protocols": "classic,consumer"}}

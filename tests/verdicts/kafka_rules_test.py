@@ -502,6 +502,16 @@ class Differences(Case):
         early = scenario(step(10, "create-topic", topic="u"), q={**PRODUCER, "topic": "u"})
         self.assertTrue(notices(self.result(early, code=2), "model-differs"))
 
+    def test_a_retried_startup_puts_a_bound_over_time_in_doubt(self):
+        for down, statistic, code in (1, "last", 0), (1, "min", 2), (22, "min", 0):
+            case = with_zookeeper(scenario(step(10, "crash", "broker:3", down)))
+            case["expect"] = {"metrics": [{"metric": "brokers.alive", "window": ["5s", "40s"],
+                                           statistic: {"min": 2}}]}
+            if statistic == "last":
+                del case["expect"]["metrics"][0]["window"]
+            found = notices(self.result(case, code=code), "model-differs")
+            self.assertEqual(len(found), down == 1)
+
 
 if __name__ == "__main__":
     main()

@@ -240,7 +240,7 @@ Findings Notices::all()
     add_workload_notices(result_, cluster_, notices_);
     add_connection_notices(history_.steps.applied, cluster_, notices_);
     for (auto const& more : {history_.incidents.notices(), history_.saturation.notices(cluster_),
-                             difference_notices(history_, cluster_)})
+                             difference_notices(history_, result_, cluster_)})
         notices_.insert(notices_.end(), more.begin(), more.end());
     for (Finding& notice : notices_of_records(
              {cluster_.scenario, cluster_.names, cluster_.image(), history_.judges}, result_))

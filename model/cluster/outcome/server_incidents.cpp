@@ -60,6 +60,13 @@ void ServerIncidents::lost_directory(NodeId node, std::string const& directory,
     add("server-directory-failed", node, "lost access to log directory " + directory, "", cluster);
 }
 
+void ServerIncidents::retried_startup(NodeId node, std::string const& reason,
+                                      Situation const& cluster)
+{
+    if (reported_.emplace(node, reason).second)
+        retried_startups_.emplace_back(node, reason, cluster.now());
+}
+
 void ServerIncidents::add(char const* name, NodeId node, std::string const& event,
                           std::string const& reason, Situation const& cluster)
 {

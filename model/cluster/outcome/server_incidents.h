@@ -30,11 +30,14 @@ public:
     {
         add("probe-failed", node, "was stopped by its " + probe, reason, cluster);
     }
-    // Kafka's broker would have exited for this reason.
-    void retried_startup(NodeId node, std::string const& reason, Situation const& cluster)
-    {
-        add("model-differs", node, "retried its startup where Kafka would exit", reason, cluster);
-    }
+    // Kafka's broker would have exited for this reason. Reported by difference_notices().
+    struct RetriedStartup {
+        NodeId node;
+        std::string reason;
+        sim::Instant at;
+    };
+    void retried_startup(NodeId node, std::string const& reason, Situation const& cluster);
+    std::vector<RetriedStartup> const& retried_startups() const { return retried_startups_; }
 
     std::set<NodeId> const& full_disks() const { return full_disks_; }
     std::optional<NodeId> first_out_of_memory() const { return out_of_memory_; }
@@ -49,6 +52,7 @@ private:
     std::set<std::pair<NodeId, std::string>> reported_;
     std::set<NodeId> full_disks_;
     std::optional<NodeId> out_of_memory_;
+    std::vector<RetriedStartup> retried_startups_;
     Findings notices_;
 };
 
