@@ -1,5 +1,8 @@
 #include "model/causes/same_finding.h"
 
+#include <algorithm>
+
+#include "model/base/catalog/laws.h"
 #include "model/base/protocol/internal_topics.h"
 #include "model/causes/cause.h"
 
@@ -90,6 +93,32 @@ bool follows_from(Finding const& finding, Finding const& worse)
            worse.is_allowed() == finding.is_allowed() &&
            (finding.subject_name().empty() || has_same_subject ||
             (worse.kind == FindingKind::lost && broad_kind(finding) == FindingKind::guarantee));
+}
+
+bool repeats(Finding const& finding, Finding const& earlier)
+{
+    return is_same(finding, earlier) ||
+           (!finding.is_allowed() &&
+            (loses_metadata(finding)
+                 ? finding.cause == earlier.cause
+                 : finding.kind == FindingKind::lost && follows_from(earlier, finding)));
+}
+
+bool follows_from_losses(Finding const& finding, Findings const& earlier,
+                         check::RecordAccount const& before, check::RecordAccount const& now)
+{
+    auto const is_loss = [&](Finding const& known) {
+        return known.partition == finding.partition && has_trait(known.name, Law::missing_record);
+    };
+    return now.lost <= before.lost && now.unreadable <= before.unreadable &&
+           finding.count <= before.lost &&
+           (is_loss(finding) || finding.name == "inconsistent-offsets") &&
+           std::ranges::any_of(earlier, is_loss);
+}
+
+bool loses_metadata(Finding const& finding)
+{
+    return finding.cause == "metadata-quorum-data-lost" || finding.cause == "zookeeper-data-lost";
 }
 
 bool is_due_to_setting(Finding const& finding)

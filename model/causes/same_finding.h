@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "model/check/records/record_account.h"
 #include "model/cluster/findings/finding.h"
 
 namespace odradek::kafka {
@@ -41,6 +42,18 @@ bool is_same(Finding const& one, Finding const& other, Across across = Across::s
 // Whether `finding` is only a further effect of `worse`. A loss, for example, breaks several other
 // invariants and final states.
 bool follows_from(Finding const& finding, Finding const& worse);
+
+// Whether a search learns nothing from `finding` after it has found `earlier`. A loss hides the
+// other violations of its cause, and lost metadata can have any effect.
+bool repeats(Finding const& finding, Finding const& earlier);
+
+// Whether `finding` only shows the losses among the `earlier` findings of the same run. A loss
+// appears under further names when clients reuse and read the offsets of its records. `before` is
+// the account at the time of those findings.
+bool follows_from_losses(Finding const& finding, Findings const& earlier,
+                         check::RecordAccount const& before, check::RecordAccount const& now);
+
+bool loses_metadata(Finding const& finding);
 
 // A setting or an injected bug, as opposed to a flaw of Kafka.
 bool is_due_to_setting(Finding const& finding);

@@ -28,7 +28,7 @@ void run_sample(Sample& sample, Subject const& reduced, Context const& context)
     for (NearMiss const miss : sample.near_misses)
         if (miss == NearMiss::uninformed_vote
                 ? sample.accepted.contains("metadata-quorum-data-lost") ||
-                      std::ranges::any_of(sample.symptoms, loses_metadata)
+                      std::ranges::any_of(sample.symptoms, kafka::loses_metadata)
                 : run.result.records && run.result.records->lost != 0)
             sample.losses.insert(miss);
     sample.events = counter.events();

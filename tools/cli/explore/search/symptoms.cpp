@@ -152,23 +152,9 @@ Category category_of(kafka::Finding const& symptom)
     }
 }
 
-bool loses_metadata(kafka::Finding const& symptom)
-{
-    return symptom.cause == "metadata-quorum-data-lost" || symptom.cause == "zookeeper-data-lost";
-}
-
 bool breaks_guarantee(kafka::Finding const& symptom)
 {
     return fails_search(symptom) && (symptom.is_violation() || loses_metadata(symptom));
-}
-
-bool repeats(kafka::Finding const& symptom, kafka::Finding const& earlier)
-{
-    return is_same(symptom, earlier) ||
-           (fails_search(symptom) &&
-            (loses_metadata(symptom)
-                 ? symptom.cause == earlier.cause
-                 : symptom.kind == kafka::FindingKind::lost && follows_from(earlier, symptom)));
 }
 
 // An outage has its own limit. Of the failed sends, only those count whose callback had an error.

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "model/causes/findings.h"
+#include "model/causes/same_finding.h"
 #include "tools/cli/runner/runs/one_run.h"
 
 namespace odradek::cli::explore {
@@ -55,10 +56,7 @@ struct OutageLimit {
 // if an internal topic failed, and that stands for the whole topic.
 Category category_of(kafka::Finding const& symptom);
 inline bool fails_search(kafka::Finding const& symptom) { return !symptom.is_allowed(); }
-bool loses_metadata(kafka::Finding const& symptom);
 bool breaks_guarantee(kafka::Finding const& symptom);
-// A loss hides the other violations of its cause, and lost metadata can have any effect.
-bool repeats(kafka::Finding const& symptom, kafka::Finding const& earlier);
 // Whether the finding of a run is one that a search fails for on request: an abandoned send or a
 // dropped job.
 bool is_failed_work(kafka::Finding const& finding);
