@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "model/base/observations/groups.h"
+#include "model/scenario/conditions/needs.h"
 
 namespace odradek::kafka::explain {
 
@@ -17,12 +18,10 @@ std::set<std::string> auto_committing_groups(Scenario const& scenario)
     std::set<std::string> groups;
     for (Workload const& workload : scenario.workloads) {
         auto const* const reader = std::get_if<ReaderWorkload>(&workload.is);
-        if (reader == nullptr || !reader->group || uses_librdkafka(reader->config) ||
-            reader->group->commit != GroupSpec::Commit::automatic)
-            continue;
-        auto const protocol = reader->config.find("group.protocol");
-        if (protocol == reader->config.end() || protocol->second != "consumer")
-            groups.insert(reader->group->group);
+        if (reader != nullptr && meets(workload, Need::classic_protocol) &&
+            !uses_librdkafka(reader->config) &&
+            reader->group->commit == GroupSpec::Commit::automatic)
+            groups.insert(group_id_of(workload));
     }
     return groups;
 }

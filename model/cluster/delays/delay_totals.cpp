@@ -5,6 +5,7 @@
 
 #include "model/cluster/delays/reasons/inspector.h"
 #include "model/cluster/process.h"
+#include "model/scenario/conditions/needs.h"
 
 namespace odradek::kafka::delays {
 namespace {
@@ -44,7 +45,7 @@ DelayTotals::Totals& DelayTotals::totals_of(ClientRole role, std::uint32_t clien
     entry->second = static_cast<std::size_t>(known - workloads_.begin());
     if (known == workloads_.end())
         workloads_.push_back(
-            {{role, name, role == ClientRole::consumer ? any_group_of(workload) : "", external}});
+            {{role, name, role == ClientRole::consumer ? group_id_of(workload) : "", external}});
     return workloads_[entry->second];
 }
 

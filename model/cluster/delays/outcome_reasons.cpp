@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/process.h"
+#include "model/scenario/conditions/needs.h"
 #include "model/scenario/named_subject.h"
 
 namespace odradek::kafka::delays {
@@ -295,7 +296,7 @@ void OutcomeReasons::on_share_change(SharePartitionChanged const& change)
 void OutcomeReasons::observe_consumer(Observation const& observation, Situation const& cluster)
 {
     auto const setback_of = [&](auto const& event) -> Obstacle& {
-        return progress_[{any_group_of(workload_of(event.client, cluster)), event.partition}]
+        return progress_[{group_id_of(workload_of(event.client, cluster)), event.partition}]
             .setback;
     };
     if (auto const* const consumed = get_if<RecordsConsumed>(&observation)) {

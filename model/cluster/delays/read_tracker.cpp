@@ -6,6 +6,7 @@
 #include "model/client/share_consumer.h"
 #include "model/cluster/process.h"
 #include "model/kafka/log/log.h"
+#include "model/scenario/conditions/needs.h"
 
 namespace odradek::kafka::delays {
 namespace {
@@ -45,7 +46,7 @@ ReadTracker::ReadTracker(Situation const& cluster)
         bool const external = cluster.names.is_external(client);
         if (reader == nullptr && share == nullptr && !external)
             continue;
-        std::string const group = any_group_of(workload);
+        std::string const group = group_id_of(workload);
         SetKind const kind = external           ? SetKind::external
                              : share != nullptr ? SetKind::share_group
                              : group.empty()    ? SetKind::reader

@@ -14,6 +14,7 @@
 #include "model/cluster/figures/figures.h"
 #include "model/cluster/process.h"
 #include "model/kafka/log/log.h"
+#include "model/scenario/conditions/needs.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/named_subject.h"
 
@@ -31,7 +32,7 @@ bool affects_load(Workload const& workload, GrowingBacklog const& client, Scenar
 {
     auto const is_own = [&](Workload const& other) {
         return other.name == client.workload ||
-               (!client.group.empty() && delays::any_group_of(other) == client.group);
+               (!client.group.empty() && group_id_of(other) == client.group);
     };
     auto const feeds = [&](Workload const& reader) {
         auto const inputs = declared_inputs(reader);  // Empty for a pattern.
@@ -174,8 +175,7 @@ void BacklogFigures::begin(Situation const& cluster)
 {
     for (Roster::Client const& client : cluster.roster.plans()) {
         Workload const& workload = cluster.workload(client);
-        GrowingBacklog identity{delays::any_group_of(workload), workload.name,
-                                delays::any_group_of(workload),
+        GrowingBacklog identity{group_id_of(workload), workload.name, group_id_of(workload),
                                 std::holds_alternative<ProducerWorkload>(workload.is)};
         if (identity.group.empty())
             identity.account = identity.is_producer ? workload.name : cluster.name(client.node);

@@ -35,8 +35,8 @@ std::uint64_t count_of_reason(std::map<Key, std::uint64_t> const& counts, Key re
 
 bool promises_no_repeat(Workload const& workload)
 {
-    if (auto const* const transform = std::get_if<TransformWorkload>(&workload.is))
-        return transform->producer_config.contains("transactional.id");
+    if (meets(workload, Need::transform))
+        return meets(workload, Need::transactions);
     auto const* const reader = std::get_if<ReaderWorkload>(&workload.is);
     return reader != nullptr && reader->group &&
            reader->group->pattern == GroupSpec::Pattern::at_most_once;
@@ -74,7 +74,7 @@ public:
 private:
     static bool belongs_to(Workload const& workload, Account const& account)
     {
-        return account.is_group() ? delays::any_group_of(workload) == account.name
+        return account.is_group() ? group_id_of(workload) == account.name
                                   : account.name.starts_with(workload.name + "[");
     }
 

@@ -10,6 +10,7 @@
 #include "model/client/share_consumer.h"
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/process.h"
+#include "model/scenario/conditions/needs.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/named_subject.h"
 
@@ -237,7 +238,7 @@ std::map<std::string, ConsumerStatus> consumer_statuses(Situation const& cluster
         if (cluster.engine.incarnation(client.node) == 0 ||
             (share == nullptr && cluster.engine.process(client.node).as<Reader>() == nullptr))
             continue;
-        std::string name = share != nullptr ? share->group : group_of(cluster.workload(client));
+        std::string name = group_id_of(cluster.workload(client));
         if (name.empty())
             name = cluster.name(client.node);
         inspections.try_emplace(name, cluster, groups[name]).first->second.add(client);

@@ -13,6 +13,7 @@
 #include "model/cluster/outcome/amount_text.h"
 #include "model/cluster/outcome/deciding_settings.h"
 #include "model/cluster/process.h"
+#include "model/scenario/conditions/needs.h"
 
 namespace odradek::kafka {
 namespace {
@@ -180,7 +181,7 @@ void add_member_imbalance(RunResult const& result, Situation const& cluster, Fin
     std::map<std::string, std::vector<Reader const*>> unassigned;
     for (std::uint32_t client = 0; client < cluster.roster.plans().size(); ++client) {
         NodeId const node = delays::node_of(client, cluster);
-        std::string const group = delays::any_group_of(delays::workload_of(client, cluster));
+        std::string const group = group_id_of(delays::workload_of(client, cluster));
         auto const* const reader = cluster.engine.process(node).as<Reader>();
         if (group.empty() || !cluster.engine.running(node) ||
             (reader != nullptr && (reader->finished() || !reader->group()->stable())))

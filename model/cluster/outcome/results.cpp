@@ -8,6 +8,7 @@
 #include "model/client/share_consumer.h"
 #include "model/cluster/figures/metrics.h"
 #include "model/cluster/process.h"
+#include "model/scenario/conditions/needs.h"
 
 namespace odradek::kafka {
 
@@ -22,10 +23,7 @@ static ConfigMap const* consumer_config(Workload const& workload)
 
 std::string group_of(Workload const& workload)
 {
-    if (auto const* transform = std::get_if<TransformWorkload>(&workload.is))
-        return transform->group;
-    auto const* const reader = std::get_if<ReaderWorkload>(&workload.is);
-    return reader != nullptr && reader->group ? reader->group->group : std::string{};
+    return meets(workload, Need::simulated_group) ? group_id_of(workload) : "";
 }
 
 std::string offset_reset_of(Workload const& workload)

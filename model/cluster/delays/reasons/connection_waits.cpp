@@ -27,12 +27,6 @@ Workload const& workload_of(std::uint32_t client, Situation const& cluster)
     return cluster.workload(cluster.roster.plans()[cluster.names.process_of(client)]);
 }
 
-std::string any_group_of(Workload const& workload)
-{
-    ShareSpec const* const share = share_spec_of(workload);
-    return share != nullptr ? share->group : group_of(workload);
-}
-
 sim::Instant Inspector::clock_of(NodeId node) const
 {
     return cluster_.engine.clock(cluster_.engine.host_of(node)).monotonic(now_);

@@ -72,7 +72,6 @@ struct ConsumerSet {
 // These also accept the index of an external client.
 NodeId node_of(std::uint32_t client, Situation const& cluster);
 Workload const& workload_of(std::uint32_t client, Situation const& cluster);
-std::string any_group_of(Workload const& workload);  // Also a share group.
 bool reads(Workload const& workload, TopicPartition id, Names const& names);
 
 // The waits that also occur in a healthy cluster.

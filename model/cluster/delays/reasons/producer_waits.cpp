@@ -9,6 +9,7 @@
 #include "model/cluster/process.h"
 #include "model/kafka/coordinator/internal_topic.h"
 #include "model/kafka/replica/partition.h"
+#include "model/scenario/conditions/needs.h"
 
 namespace odradek::kafka::delays {
 
@@ -40,7 +41,7 @@ Obstacle Inspector::transaction_obstacle(std::uint32_t client) const
                                   to_string(manager->last_error()))};
     if (manager->sending_offsets())
         if (Obstacle found = coordinator_obstacle(consumer_offsets_topic_name,
-                                                  any_group_of(workload_of(client, cluster_))))
+                                                  group_id_of(workload_of(client, cluster_))))
             return found;
     if (Obstacle found =
             coordinator_obstacle(transaction_state_topic_name, manager->transactional_id()))

@@ -9,6 +9,7 @@
 
 #include "model/base/catalog/causes/cause_table.h"
 #include "model/cluster/figures/metrics.h"
+#include "model/cluster/outcome/results.h"
 #include "tools/cli/explore/space/features.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/runner/results/violation_causes.h"
@@ -118,7 +119,7 @@ ClassSearch::ClassSearch(Subject const& reduced, Context const& context, Coverag
         add({.kind = idle, .startup = true});
     if (!features.share_workloads.empty() ||
         std::ranges::any_of(subject_.scenario.workloads, [](kafka::Workload const& workload) {
-            return !group_of(workload).empty() || !transactional_id_of(workload).empty();
+            return !kafka::group_of(workload).empty() || !first_transactional_id(workload).empty();
         }))
         add({writeback});
     if (!rolls_during_search(subject_) || subject_.replicas.size() == 1 ||

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/cluster/outcome/results.h"
 #include "model/kafka/coordinator/internal_topic.h"
 #include "tools/cli/explore/space/features.h"
 #include "tools/cli/output/counted.h"
@@ -30,11 +31,11 @@ std::size_t faults_tolerated(Replicas const& replicas, std::int32_t min_isr,
 std::string coordinator_key(kafka::Workload const& workload, std::string const& topic)
 {
     if (topic == "__transaction_state")
-        return transactional_id_of(workload);
+        return first_transactional_id(workload);
     auto const* const reader = std::get_if<kafka::ReaderWorkload>(&workload.is);
     bool const commits = reader == nullptr ||
                          (reader->group && reader->group->commit != kafka::GroupSpec::Commit::none);
-    return topic == "__consumer_offsets" && commits ? group_of(workload) : "";
+    return topic == "__consumer_offsets" && commits ? kafka::group_of(workload) : "";
 }
 
 // The partitions of the searched clients' coordinators, one for each placement.

@@ -6,8 +6,10 @@
 
 #include "model/analysis/view/replicas.h"
 #include "model/base/config/server_config.h"
+#include "model/cluster/outcome/results.h"
 #include "model/cluster/situation.h"
 #include "model/cluster/steps/selection.h"
+#include "model/scenario/conditions/needs.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/selector.h"
 
@@ -255,14 +257,6 @@ FeatureState feature_state(Subject const& subject, kafka::Cluster const& cluster
     return state;
 }
 
-std::string group_of(kafka::Workload const& workload)
-{
-    if (auto const* const transform = std::get_if<kafka::TransformWorkload>(&workload.is))
-        return transform->group;
-    auto const* const reader = std::get_if<kafka::ReaderWorkload>(&workload.is);
-    return reader != nullptr && reader->group ? reader->group->group : "";
-}
-
 kafka::SelectorTerm named_term(kafka::SelectorKind kind, std::string name)
 {
     kafka::SelectorTerm term;
@@ -271,28 +265,19 @@ kafka::SelectorTerm named_term(kafka::SelectorKind kind, std::string name)
     return term;
 }
 
-std::string transactional_id_of(kafka::Workload const& workload)
+std::string first_transactional_id(kafka::Workload const& workload)
 {
-    kafka::ConfigMap config;
-    if (auto const* const transform = std::get_if<kafka::TransformWorkload>(&workload.is))
-        config = transform->producer_config;
-    else if (auto const* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is))
-        config = producer->config;
-    std::string id = config["transactional.id"];
-    constexpr std::string_view member = "{member}";
-    if (std::size_t const at = id.find(member); at != std::string::npos)
-        id.replace(at, member.size(), "0");
-    return id;
+    return kafka::with_member_number(kafka::transactional_id_of(workload), 0);
 }
 
 void add_client_coordinators(FeatureState& state, kafka::Cluster const& cluster)
 {
     for (kafka::Workload const& workload : cluster.scenario().workloads) {
-        if (std::string const group = group_of(workload); !group.empty())
+        if (std::string const group = kafka::group_of(workload); !group.empty())
             locate_role("group coordinator of " + group,
                         to_string(named_term(kafka::SelectorKind::coordinator, group)), cluster,
                         state.roles);
-        if (std::string const id = transactional_id_of(workload); !id.empty())
+        if (std::string const id = first_transactional_id(workload); !id.empty())
             locate_role("transaction coordinator of " + id,
                         to_string(named_term(kafka::SelectorKind::txn_coordinator, id)), cluster,
                         state.roles);

@@ -37,9 +37,8 @@ void set_on_all_brokers(kafka::ClusterSpec& cluster, std::string const& key,
 bool expects_remote_records(Subject const& subject);
 FeatureState feature_state(Subject const& subject, kafka::Cluster const& cluster);
 
-// Both are empty if the workload has none. The ID is that of its first member.
-std::string group_of(kafka::Workload const& workload);
-std::string transactional_id_of(kafka::Workload const& workload);
+// The ID of the workload's first member; empty if it has none.
+std::string first_transactional_id(kafka::Workload const& workload);
 
 // Selects by a name that can have any characters.
 kafka::SelectorTerm named_term(kafka::SelectorKind kind, std::string name);

@@ -10,6 +10,7 @@
 #include "model/base/config/server_config.h"
 #include "model/base/config/values.h"
 #include "model/causes/user_settings.h"
+#include "model/scenario/conditions/needs.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/named_subject.h"
 #include "tools/cli/commands/assess/plan/slice.h"
@@ -91,10 +92,9 @@ std::vector<Target> coordinators_of(kafka::Scenario const& scenario, TargetKind 
                 seen.emplace(role, kind == TargetKind::coordinator ? id : "").second)
                 targets.push_back({kind, workload.name, term});
         };
+        add(SelectorKind::coordinator, kafka::group_id_of(workload));
+        add(SelectorKind::txn_coordinator, explore::first_transactional_id(workload));
         kafka::ShareSpec const* const share = kafka::share_spec_of(workload);
-        add(SelectorKind::coordinator,
-            share != nullptr ? share->group : explore::group_of(workload));
-        add(SelectorKind::txn_coordinator, explore::transactional_id_of(workload));
         add(SelectorKind::share_coordinator, share != nullptr ? share->group : "");
     }
     return targets;

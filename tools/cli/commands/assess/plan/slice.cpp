@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "model/scenario/conditions/needs.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/named_subject.h"
 #include "model/scenario/properties/condition_parts.h"
@@ -96,9 +97,8 @@ void remove_references(TopicNames const& kept, kafka::Scenario& scenario)
 {
     std::map<std::string, std::set<std::string>> names{{"topic", kept}};
     for (kafka::Workload const& workload : scenario.workloads) {
-        kafka::ShareSpec const* const share = kafka::share_spec_of(workload);
         names["workload"].insert(workload.name);
-        names["group"].insert(share != nullptr ? share->group : explore::group_of(workload));
+        names["group"].insert(kafka::group_id_of(workload));
     }
     auto const is_removed = [&](std::string const& kind, std::string const& name) {
         return !name.empty() && name != "*" && !explore::is_kafka_topic(name) &&

@@ -7,6 +7,7 @@
 
 #include "model/cluster/cluster.h"
 #include "model/cluster/delays/delay_account.h"
+#include "model/cluster/outcome/results.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/sections/stored_data.h"
 #include "tools/cli/commands/assess/runs/schedule.h"
@@ -107,7 +108,7 @@ std::string returning_group(Target const& target, kafka::Scenario const& scenari
         return "";
     kafka::ShareSpec const* const share = kafka::share_spec_of(*workload);
     if (share == nullptr)
-        return explore::group_of(*workload);
+        return kafka::group_of(*workload);
     bool const holds =
         std::ranges::count(share->rules, kafka::ShareAction::hold, &kafka::ShareRule::action) != 0;
     return holds ? "" : share->group;
