@@ -139,7 +139,12 @@ sim::Instant Cluster::now() const { return engine_->now(); }
 std::string Cluster::digest() const { return engine_->digest().text(); }
 Situation Cluster::situation() const
 {
-    return {*scenario_, *engine_, roster_, names_, &parts_->steps.processes};
+    return {*scenario_,
+            *engine_,
+            roster_,
+            names_,
+            parts_->last_metadata.image(),
+            &parts_->steps.processes};
 }
 
 MetricSource Cluster::metrics() const

@@ -81,35 +81,24 @@ bool Controllers::has_working_controller() const
 MetadataImage const& Controllers::image() const
 {
     if (has_zookeeper())
-        return image_with_zookeeper();
-    if (std::optional<NodeId> const node = active())
-        return engine_.process(*node).as<Controller>()->image();
-    MetadataImage const* newest = nullptr;
+        return last_image_;
+    if (std::optional<NodeId> const leader = active()) {
+        MetadataImage const& image = engine_.process(*leader).as<Controller>()->image();
+        auto const has_later_epoch = [&](NodeId const node) {
+            return engine_.process(node).as<RaftClient>()->epoch() > epoch_of(*leader);
+        };
+        // An older image belongs to a deposed leader, or to a quorum that has lost its data.
+        if (image.end_offset() >= last_image_.end_offset() ||
+            std::ranges::none_of(roster_.controllers(), has_later_epoch))
+            return image;
+    }
+    MetadataImage const* newest = &last_image_;
     for (NodeId const node : roster_.controllers()) {
         MetadataImage const& image = engine_.process(node).as<Controller>()->image();
-        if (newest == nullptr || image.end_offset() > newest->end_offset())
+        if (image.end_offset() >= newest->end_offset())
             newest = &image;
     }
     return *newest;
-}
-
-// The last controller's state applies until the next election, because the brokers still use it. If
-// that state is gone, falls back to the brokers' metadata caches.
-MetadataImage const& Controllers::image_with_zookeeper() const
-{
-    std::optional<NodeId> last = active();
-    for (NodeId const node : last ? std::vector<NodeId>{} : roster_.brokers())
-        if (considers_itself_active(node) && (!last || epoch_of(node) > epoch_of(*last)))
-            last = node;
-    if (last)
-        return engine_.process(*last).as<KafkaController>()->image();
-    MetadataImage const* best = nullptr;
-    for (NodeId const node : roster_.brokers()) {
-        MetadataImage const& image = engine_.process(node).as<Broker>()->image();
-        if (best == nullptr || image.topics().size() > best->topics().size())
-            best = &image;
-    }
-    return *best;
 }
 
 DescribeQuorumResponse Controllers::describe_quorum() const

@@ -19,7 +19,10 @@ namespace odradek::kafka {
 // A temporary view that holds only references.
 class Controllers {
 public:
-    Controllers(Engine const& engine, Roster const& roster) : engine_(engine), roster_(roster) {}
+    Controllers(Engine const& engine, Roster const& roster, MetadataImage const& last_image)
+        : engine_(engine), roster_(roster), last_image_(last_image)
+    {
+    }
 
     // If several nodes consider themselves active, returns the one with the highest epoch.
     // Returns nullopt if none does.
@@ -27,8 +30,10 @@ public:
     // Whether an active controller is running and not paused. In ZooKeeper mode, it must also have
     // loaded the metadata and be connected to the ensemble.
     bool has_working_controller() const;
-    // The committed metadata of the active controller, or else the most recent available image.
+    // The committed metadata of the active controller, or else the most recent one.
     MetadataImage const& image() const;
+    // Whether the metadata is in ZooKeeper, and not in the metadata log.
+    bool has_zookeeper() const { return !roster_.zookeepers().empty() && !is_migrated(); }
     // Whether the metadata has been copied from ZooKeeper to the metadata log (KIP-866).
     bool is_migrated() const;
     // Whether a running controller's migration driver has reached the dual-write state.
@@ -58,11 +63,10 @@ private:
     {
         return has_zookeeper() ? roster_.brokers() : roster_.controllers();
     }
-    bool has_zookeeper() const { return !roster_.zookeepers().empty() && !is_migrated(); }
-    MetadataImage const& image_with_zookeeper() const;
 
     Engine const& engine_;
     Roster const& roster_;
+    MetadataImage const& last_image_;
 };
 
 }  // namespace odradek::kafka

@@ -270,7 +270,11 @@ void Cluster::finish(check::ClusterEnd const& end)
     };
     parts_->measures.end(now(), read);
     std::optional<Scenario> const extended = with_added_steps(*scenario_, parts_->steps.script);
-    Situation const as_run{extended ? *extended : *scenario_, cluster.engine, roster_, names_,
+    Situation const as_run{extended ? *extended : *scenario_,
+                           cluster.engine,
+                           roster_,
+                           names_,
+                           cluster.last_image,
                            cluster.processes};
     check_run_expectations(parts_->steps.watches, parts_->measures.judge(read), end, as_run,
                            parts_->figures.groups(), judges(), result_);

@@ -8,6 +8,7 @@ sources += files(
   'docket.cpp',
   'end_of_run.cpp',
   'group_view.cpp',
+  'last_metadata.cpp',
   'machine_updater.cpp',
   'observation_dispatch.cpp',
   'process.cpp',

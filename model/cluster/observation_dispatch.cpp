@@ -176,8 +176,11 @@ void Cluster::after_event()
     if (!last.to_process)
         return;
     NodeId const node = last.node;
-    if (may_change_metadata(node))
+    bool has_new_metadata = false;
+    if (may_change_metadata(node)) {
         ++parts_->metadata_turn;
+        has_new_metadata = parts_->last_metadata.update(node, situation());
+    }
     if (!engine_->exit_reason().empty())
         parts_->incidents.announce_exit(node, std::exchange(engine_->exit_reason(), {}));
     if (!engine_->running(node) && parts_->steps.processes[node].stopping)
@@ -195,8 +198,12 @@ void Cluster::after_event()
         parts_->figures.outages().disturbed(now());
     if (gateway_)
         gateway_->translate_observations(gateway_world());
-    if (!engine_->observations().empty())
+    // With ZooKeeper, a change can take effect in a later event than the one that reports it.
+    if (!engine_->observations().empty() || has_new_metadata)
         give_observations(node);
+    if (has_new_metadata)
+        parts_->measures.follow_metadata(
+            [&](MetricBound const& bound) { return reading(bound, situation(), parts_->figures); });
     if (!engine_->notes().empty())
         tell(engine_->name_of_node(node), last.what, engine_->notes());
     // In ZooKeeper mode, no observation signals that a broker has learned of the others.
@@ -304,10 +311,6 @@ void Cluster::give_observations(NodeId node)
         for (Observation const& event : parts.derived.derive(time, observation))
             pass_event(event);
     }
-    // With ZooKeeper, the metadata can change after the observation that reports the change.
-    if (scenario_->cluster.zookeeper &&
-        std::exchange(parts.followed_turn, parts.metadata_turn) != parts.metadata_turn)
-        changes_gauges = true;
     if (changes_gauges)
         parts.measures.follow_metadata(
             [&](MetricBound const& bound) { return reading(bound, situation(), parts.figures); });

@@ -18,6 +18,7 @@
 #include "model/cluster/figures/backlog_figures.h"
 #include "model/cluster/figures/figures.h"
 #include "model/cluster/figures/measures.h"
+#include "model/cluster/last_metadata.h"
 #include "model/cluster/machine_updater.h"
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/outcome/recovery.h"
@@ -64,7 +65,7 @@ struct Cluster::Parts {
     sim::Cloned<DelayTracker> delays;
     sim::Instant last_restart;       // When a clean or rolling restart last had a server down.
     std::uint64_t metadata_turn{1};  // Incremented whenever the metadata may have changed.
-    std::uint64_t followed_turn{0};  // The last one that the bounds have seen, with ZooKeeper.
+    LastMetadata last_metadata;
     std::optional<NodeId> active_controller;  // The last known active controller.
     Offset metadata_reported_until{0};  // Metadata records below this offset were already reported.
     DerivedEvents derived;

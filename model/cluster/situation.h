@@ -21,10 +21,11 @@ struct Situation {
     Engine const& engine;
     Roster const& roster;
     Names const& names;
+    MetadataImage const& last_image;          // See LastMetadata. Read it through image().
     ProcessStates const* processes{nullptr};  // Null: no broker is absent.
 
     sim::Instant now() const;
-    Controllers controllers() const { return {engine, roster}; }
+    Controllers controllers() const { return {engine, roster, last_image}; }
     MetadataImage const& image() const { return controllers().image(); }
     // A broker's replica; null when there is no such broker, or it has none.
     Partition const* replica(BrokerId broker, TopicPartition id) const;

@@ -20,19 +20,6 @@ static bool have_same_brokers_and_topics(kafka::MetadataImage const& one,
            std::ranges::equal(one.topics(), other.topics(), {}, address, address);
 }
 
-// A new controller in ZooKeeper mode reads the partitions' states, and changes them before its
-// failover is complete.
-static bool has_loaded(kafka::MetadataImage const& image, kafka::MetadataImage const& before)
-{
-    bool is_complete = !image.brokers().empty();
-    before.for_each_partition([&](kafka::TopicPartition id, auto const& known) {
-        auto const* const loaded = image.partition(id);
-        is_complete =
-            is_complete && loaded != nullptr && loaded->leader_epoch >= known.leader_epoch;
-    });
-    return is_complete;
-}
-
 ChangeDetector::ChangeDetector(kafka::Cluster const& cluster)
     : roles_(cluster.node_count()),
       has_machines_(cluster.scenario().cluster.has_machines()),
@@ -95,10 +82,6 @@ bool ChangeDetector::update_metadata(kafka::Cluster const& cluster)
     bool const has_new_controller = std::exchange(controller_, controller) != controller;
     kafka::MetadataImage const& image = controllers.image();
     if (image.shares_memory_with(image_))
-        return has_new_controller;
-    // A controller that is still loading has only a part. In ZooKeeper mode, there are no offsets.
-    if (image.end_offset() <= image_.end_offset() && !controllers.has_working_controller() &&
-        !(controller && has_loaded(image, image_)))
         return has_new_controller;
     bool const is_same = have_same_brokers_and_topics(image, image_);
     image_ = image;

@@ -38,7 +38,8 @@ bool fits_budget(Move const& move, std::vector<Move> const& earlier, Cluster con
             ends.emplace(other.end(), &other.impact);
     for (auto const& [time, impact] : ends)
         budget.ended(*impact, time, now.roster);
-    Situation const limited{searched, now.engine, now.roster, now.names, now.processes};
+    Situation const limited{searched,  now.engine,     now.roster,
+                            now.names, now.last_image, now.processes};
     return !overlaps_timeline_data_loss(move.impact, move.end(), limited) &&
            budget.allows(move.action.verb, move.impact, cluster.timeline().active_faults, limited);
 }

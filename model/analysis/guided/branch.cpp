@@ -175,7 +175,7 @@ bool Branch::act()
 Situation Branch::situation() const
 {
     Situation const now = cluster_.situation();
-    return {context_.searched, now.engine, now.roster, now.names, now.processes};
+    return {context_.searched, now.engine, now.roster, now.names, now.last_image, now.processes};
 }
 
 bool Branch::try_move(MoveRequest const& request)

@@ -24,7 +24,7 @@ static std::shared_ptr<sim::Who const> make_process_names(Engine const& engine,
     for (NodeId const node : roster.brokers())
         names->add_server(roster.broker_id(node), node);
     for (NodeId const node : roster.controllers())
-        names->add_server(Controllers(engine, roster).key_of(node).id, node);
+        names->add_server(engine.process(node).as<RaftClient>()->key().id, node);
     return names;
 }
 

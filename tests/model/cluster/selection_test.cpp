@@ -80,7 +80,9 @@ TEST_CASE("ZooKeeper servers convert to and from selectors")
     Roster roster;
     roster.add_server(cluster.controller(), {Roster::Role::zookeeper});
     roster.add_server(cluster.broker(1), {Roster::Role::broker});
-    Situation const now{cluster.is.scenario(), cluster.is.engine(), roster, cluster.is.names()};
+    MetadataImage const image;
+    Situation const now{cluster.is.scenario(), cluster.is.engine(), roster, cluster.is.names(),
+                        image};
     Selection selection;
 
     for (std::string_view const term : {"zookeepers", "zk:0"})
