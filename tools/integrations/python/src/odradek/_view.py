@@ -5,7 +5,7 @@ The program sends the fields of each class in this order.
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 
 @dataclass(frozen=True)
@@ -56,6 +56,11 @@ class Replica:
     min_insync_replicas: int
 
 
+class Header(NamedTuple):
+    key: str
+    value: str | None
+
+
 @dataclass(frozen=True)
 class Record:
     offset: int
@@ -65,6 +70,7 @@ class Record:
     timestamp_ms: int
     leader_epoch: int
     transaction: str
+    headers: tuple[Header, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -119,6 +125,16 @@ class Operation:
     offset: int | None
     key: str | None
     error: str
+    group: str = ""
+
+
+def _record(fields: list[Any]) -> Record:
+    fields[7] = tuple(Header(*header) for header in fields[7])
+    return Record(*fields)
+
+
+def _operation(fields: list[Any]) -> Operation:
+    return Operation(fields[0] / 1e9, *fields[1:])
 
 
 def _group(fields: list[Any]) -> Group:
@@ -173,7 +189,7 @@ class View:
         """Returns the records from `offset` on. The default broker is the leader."""
         replica = None if broker is None else _integer("broker ID", broker)
         records = self._query("log", *_place(topic, index), replica, _integer("offset", offset))
-        return [Record(*fields) for fields in records]
+        return [_record(fields) for fields in records]
 
     def groups(self) -> list[Group]:
         return [_group(fields) for fields in self._query("groups")]
@@ -195,9 +211,29 @@ class View:
 
     def history(self, start: int = 0) -> list[Operation]:
         """Returns the operations, oldest first, without the first `start`."""
+        return self._operations("history", start)
+
+    def processed(self, start: int = 0) -> list[Operation]:
+        """Like `history`, for the records that applications have finished with."""
+        return self._operations("processed", start)
+
+    def transactional_offsets(self, start: int = 0) -> list[Operation]:
+        """Like `history`, for the offsets that are sent to transactions, and their outcomes."""
+        return self._operations("transactional_offsets", start)
+
+    def input_of(self, record_id: str) -> Operation | None:
+        """Returns the processed record that a transform made this record from."""
+        fields = self._query("input_of", _text("record ID", record_id))
+        return _operation(fields) if fields else None
+
+    def assignment(self, client: str) -> list[str]:
+        """Returns the partitions that the client itself considers its own."""
+        return list(self._query("assignment", _text("client name", client)))
+
+    def _operations(self, method: str, start: int) -> list[Operation]:
         if _integer("start", start) < 0:
             raise ValueError(f"the start of the history cannot be negative: {start}")
-        return [Operation(time / 1e9, *rest) for time, *rest in self._query("history", start)]
+        return [_operation(fields) for fields in self._query(method, start)]
 
     @property
     def healthy(self) -> bool:
