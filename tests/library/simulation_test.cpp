@@ -1,7 +1,10 @@
 // Drives simulations through the installed headers: properties, steps, errors, copies and files.
 #include <cstdlib>
 #include <filesystem>
+#include <map>
+#include <memory>
 #include <stdexcept>
+#include <utility>
 
 #include <doctest/doctest.h>
 
@@ -200,6 +203,55 @@ TEST_CASE("a copy has its own future, and the same properties")
     CHECK(cluster.finish().digest == shop().run(3).digest);
     CHECK(cluster.view().history().size() > 800);
     CHECK(cluster.view().history() != broken.view().history());
+}
+
+TEST_CASE("a copy has its own state of a property, or is refused")
+{
+    using Ends = std::map<int, std::int64_t>;
+    static constexpr auto grows = [](Ends& ends, View const& view) {
+        std::int64_t const end = view.leader("orders", 0)->log_end;
+        return std::exchange(ends[0], end) <= end;
+    };
+    struct Object {
+        bool operator()(View const& view) { return grows(ends, view); }
+        Ends ends;
+    };
+    Ends ends;
+    Object object;
+    auto const shared = std::make_shared<Ends>();
+    std::string const topic = "orders";
+    auto const by_reference = [&](View const& view) { return grows(ends, view); };
+    std::vector<Property> const copied{
+        [ends](View const& view) mutable { return grows(ends, view); },
+        [end = std::int64_t{0}, topic](View const& view) mutable {
+            std::int64_t const before = std::exchange(end, view.leader(topic, 0)->log_end);
+            return before <= end;
+        },
+        [topic](View const& view) { return view.has_topic(topic); },
+        [name = "orders"](View const& view) { return view.has_topic(name); },
+        object,
+        independent([&topic](View const& view) { return view.has_topic(topic); })};
+    std::vector<Property> const refused{
+        by_reference,
+        [pointer = &ends](View const& view) { return grows(*pointer, view); },
+        [shared](View const& view) { return grows(*shared, view); },
+        [shared, own = Ends{}](View const& view) mutable { return grows(*shared, view); },
+        [&ends, own = Ends{}](View const& view) mutable { return grows(ends, view); },
+        std::ref(object),
+        std::function<bool(View const&)>{by_reference}};
+    Simulation cluster{shop()};
+    cluster.run_for(5s);
+    for (std::size_t i = 0; i < refused.size(); ++i) {
+        CAPTURE(i);
+        Simulation other = cluster.copy();
+        other.always("shared", refused[i]);
+        CHECK(mentions(error_of([&] { static_cast<void>(other.copy()); }), "\"shared\""));
+    }
+    for (std::size_t i = 0; i < copied.size(); ++i)
+        cluster.always(std::to_string(i), copied[i]);
+    Simulation other = cluster.copy();
+    CHECK(cluster.finish().held());
+    CHECK(other.finish().held());
 }
 
 TEST_CASE("a saved scenario repeats the simulation")

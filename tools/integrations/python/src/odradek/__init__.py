@@ -8,11 +8,12 @@ from typing import TYPE_CHECKING
 
 __all__ = ["Cluster", "Counterexample", "Failure", "OdradekError", "PropertyError", "Result", "Run",
            "Simulation", "SimulationError", "SimulationRun", "View", "Violation", "WaitTimeout",
-           "find_counterexample", "find_program", "run"]
+           "find_counterexample", "find_program", "independent", "run"]
 
 if TYPE_CHECKING:
     from ._cluster import Cluster
     from ._program import Failure, OdradekError, find_program
+    from ._property_state import independent
     from ._scenario import Result, Run, Violation, run
     from ._session import PropertyError, SimulationError, WaitTimeout
     from ._simulation import Counterexample, Simulation, SimulationRun, find_counterexample
@@ -21,7 +22,8 @@ else:
     # Every pytest process and the `odradek` command import this package, so it loads lazily.
     def __getattr__(name: str) -> object:
         if name in __all__:
-            for module in ("._program", "._scenario", "._session", "._simulation", "._cluster"):
+            for module in ("._program", "._scenario", "._session", "._property_state",
+                           "._simulation", "._cluster"):
                 if found := getattr(import_module(module, __name__), name, None):
                     return found
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")

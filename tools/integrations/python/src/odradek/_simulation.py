@@ -11,14 +11,15 @@ from pathlib import Path
 from typing import Any
 
 from . import _unreported
+from ._function_copies import Kept
 from ._program import Failure, StrPath
+from ._property_state import Properties, Property
 from ._scenario import Run, _read_run
 from ._session import (Message, PropertyError, Session, SimulationError, TopicPending,
                        shared_session)
 from ._view import View
 
 Duration = float | str | timedelta  # A number is in seconds.
-Property = Callable[[View], bool]
 ScenarioSource = StrPath | Mapping[str, object]
 Step = Mapping[str, object]
 
@@ -113,7 +114,7 @@ def _evaluate(function: Property, view: View) -> bool:
     return holds
 
 
-class Simulation:
+class Simulation(Kept):
     """A cluster in virtual time. Its clock starts at 0, before the servers are up.
 
     `scenario` is a file, the name of a built-in example, or a dict. As a context manager, it calls
@@ -140,7 +141,7 @@ class Simulation:
             {"op": "view", "simulation": number, "method": method, "arguments": arguments}))
         self._session = session
         self._number = number
-        self._properties: dict[int, Property] = {}
+        self._properties = Properties()
         self._is_finished = False
         # The view can outlive the simulation.
         weakref.finalize(self.view, session.unused.append, number)
@@ -157,7 +158,7 @@ class Simulation:
         errors: list[BaseException] = []
 
         def on_call(call: Message) -> Message:
-            function = self._properties[call["property"]]
+            function = self._properties.functions[call["property"]]
             try:
                 holds = _evaluate(function, self.view)
             except TopicPending as error:
@@ -168,7 +169,9 @@ class Simulation:
             return {"value": holds}
 
         try:
-            return self._session.request({"op": op, "simulation": self._number, **fields}, on_call)
+            with self._properties.evaluating():
+                return self._session.request({"op": op, "simulation": self._number, **fields},
+                                             on_call)
         except PropertyError as error:
             if errors and not isinstance(errors[0], Exception):  # Such as pytest.skip().
                 raise errors[0] from None
@@ -179,7 +182,7 @@ class Simulation:
             raise TypeError(f"a property needs a name and a function of the view, not {name!r} "
                             f"and {function!r}")
         number = next(_property_numbers)
-        self._properties[number] = function
+        self._properties.add(number, name, function)
         return number
 
     def always(self, name: str, property: Property) -> None:
@@ -207,7 +210,7 @@ class Simulation:
         try:
             waited = self._command("run_until", property=number, duration=_duration_text(timeout))
         finally:
-            del self._properties[number]
+            self._properties.remove(number)
         return int(waited) / 1e9
 
     def apply(self, step: Step | Sequence[Step] | str) -> list[str]:
@@ -217,18 +220,26 @@ class Simulation:
         return list(self._command("apply", text=text))
 
     def copy(self) -> Simulation:
-        """Returns an independent simulation with the same past and property functions."""
+        """Returns an independent simulation with the same past, and copies of the properties."""
         __tracebackhide__ = True
+        copy: Simulation = self.copy_with()[0]
+        return copy
+
+    def copy_with(self, *variables: object) -> tuple[Any, ...]:
+        """Returns a `copy()`, followed by the copies of the variables that its properties use."""
+        __tracebackhide__ = True
+        snapshot = self._properties.snapshot(variables)
         copy = self._attached(self._session,
                               self._command("copy", close=_take_unused(self._session)))
-        copy._properties.update(self._properties)
-        return copy
+        return copy, *self._properties.copy_to(copy._properties, snapshot, variables,
+                                               {id(self): copy, id(self.view): copy.view})
 
     def finish(self) -> SimulationRun:
         """Runs to the end, lets the cluster recover and checks everything."""
         __tracebackhide__ = True
         run = _simulation_run(self._command("finish"))
         self._is_finished = True
+        self._properties.finish()
         return run
 
     def save(self, path: StrPath) -> None:
