@@ -244,6 +244,15 @@ test('version', test_python, args: [files('../tools/scripts/copy_version.py'), '
 foreach name, args : {
   # With ZooKeeper, this seed's ISR has one replica between two samples.
   'events/short_dip': [files('events/oracle_test.py'), '--seeds=556..556'],
+  # A deposed ZooKeeper controller outlives its successor.
+  'events/deposed_controller': [files('events/oracle_test.py'), '--seeds=281..281'],
+  # The only KRaft controller restarts during a dip.
+  'events/restarted_controller': [files('events/oracle_test.py'), '--seeds=1323..1323'],
+  # Members release a partition while they lose their membership: librdkafka, then Java.
+  'events/revoked_once': [files('events/oracle_test.py'), '--seeds=357..357'],
+  'events/revoked_and_lost': [files('events/oracle_test.py'), '--seeds=908..908'],
+  # Two members own a partition at once.
+  'events/two_owners': [files('events/oracle_test.py'), '--seeds=675..676'],
   'events/sweep': [files('events/oracle_test.py'), '--seeds=1..2000', '--jobs=2'],
   'generated/features': [files('generated/generated_test.py'), '--features', '--seeds=1..60'],
   'generated/sample': [files('generated/generated_test.py'), '--seeds=1..30', '--no-pinned'],

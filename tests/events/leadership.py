@@ -20,12 +20,12 @@ def leader_of(state):
 def visible_changes(old, new):
     """Yields the name and the fields of each change, and whether it is certain."""
     leader, epoch = {leader_of(new)}, {new.leader_epoch}
+    # The change that completes a reassignment can extend the ISR, and elect one of the new members.
+    completes = old.reassigning and not new.reassigning and old.leader is not None
     if new.leader != old.leader:
         if new.leader is not None:
             yield "LeaderElected", {"leader": leader, "epoch": epoch}, True
             if new.leader not in old.isr + old.elr:
-                # The change that completes a reassignment can add its leader to the ISR.
-                completes = old.reassigning and not new.reassigning and old.leader is not None
                 yield "UncleanLeaderElected", {"leader": leader, "epoch": epoch}, not completes
         if old.leader is not None:
             yield "LeaderResigned", {"broker": {old.leader}, "leader": leader, "epoch": epoch}, True
@@ -34,8 +34,12 @@ def visible_changes(old, new):
         is_ambiguous = old.leader not in (None, broker)
         leaders = leader | {leader_of(old)} if is_ambiguous else leader
         yield "IsrShrunk", {"broker": {broker}, "leader": leaders}, True
+    # A new leader can add a follower only after its election is committed, so the old one did it.
     for broker in set(new.isr) - set(old.isr):
-        yield "IsrExpanded", {"broker": {broker}, "leader": leader}, True
+        leaders = leader
+        if old.leader is not None and broker != new.leader:
+            leaders = {old.leader} | (leader if completes else set())
+        yield "IsrExpanded", {"broker": {broker}, "leader": leaders}, True
 
 
 def merged_changes(old, new):
@@ -61,6 +65,18 @@ def occurrences_in(name, states):
             yield Occurrence(event, place | fields, is_certain)
 
 
+def dip_claims(name, states):
+    """A condition on a gauge becomes true in each dip, however short."""
+    gauges = {
+        ("partition.leader", 0): [leader_of(state) for state in states],
+        ("partition.isr", len(states[0].isr)): [len(state.isr) for state in states],
+    }
+    for (metric, limit), values in gauges.items():
+        dips = sum(old >= limit > new for old, new in pairwise(values))
+        when = {"metric": metric, "labels": partition_fields(name), "op": "<", "value": limit}
+        yield Claim(f"dips of {metric}", dips, dips, events=(when,))
+
+
 def partition_claims(name, states, occurrences, brokers):
     place = partition_fields(name)
     for event in "LeaderElected", "UncleanLeaderElected":
@@ -81,10 +97,16 @@ def partition_claims(name, states, occurrences, brokers):
     yield metric_claim("partition.leader", "last", leader, leader, place)
 
 
-def leadership_claims(case, observed):
+def leadership_claims(case, observed, problems):
     occurrences = []
     for name, all_states in observed.partitions.items():
         states = list(dropwhile(lambda state: state.leader is None, all_states))
+        problems += [
+            f"the view went back from {old} to {new}"
+            for old, new in pairwise(states)
+            if new.leader_epoch < old.leader_epoch
+        ]
+        yield from dip_claims(name, states)
         own = list(occurrences_in(name, states))
         yield from partition_claims(name, states, own, case.brokers)
         occurrences += own

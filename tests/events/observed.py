@@ -33,16 +33,8 @@ class Observed:
     client_events: list = field(default_factory=list)
     digest: str = ""
 
-    def is_stale(self, partition):
-        states = self.partitions.get(partition.name)
-        return bool(states) and partition.leader_epoch < states[-1].leader_epoch
-
     def see_partitions(self, view):
-        partitions = view.partitions(internal=True)
-        # In ZooKeeper mode, the view can return to the memory of a deposed controller.
-        if any(self.is_stale(partition) for partition in partitions):
-            return True
-        for partition in partitions:
+        for partition in view.partitions(internal=True):
             states = self.partitions[partition.name]
             if states[-1:] != [partition]:
                 states.append(partition)

@@ -52,6 +52,9 @@ def send_claims(case, observed):
         client = f"{workload}[0]"
         own = [one for one in observed.history if one.client == client]
         kinds = Counter(one.kind for one in own)
+        # A send that is still waiting at the end has an unknown outcome too.
+        settled = {one.record for one in own if one.kind in RECORD_METRICS}
+        kinds["unknown"] += sum(one.kind == "sent" and one.record not in settled for one in own)
         for kind, metric in RECORD_METRICS.items():
             yield metric_claim(metric, "total", kinds[kind], kinds[kind], {"client": client})
         batches = sum(

@@ -54,7 +54,7 @@ def derive(case, problems):
     observed.client_events = read_client_events(case)
     claims, lag_zero = group_claims(case, observed, problems)
     claims += [
-        *leadership_claims(case, observed),
+        *leadership_claims(case, observed, problems),
         *commit_claims(case, observed),
         *send_claims(case, observed),
     ]

@@ -21,6 +21,7 @@ class Tenure:
     start: int
     end: float = UNLIMITED
     is_released: bool = False  # The client revoked or lost it, and was not killed first.
+    is_also_lost: bool = False  # See repeated_release().
     positions: list = field(default_factory=list)  # The time and the offset of each.
 
     def position_at(self, time):
@@ -46,8 +47,27 @@ def member_events(case, observed):
     return sorted(events + kills, key=lambda one: (one["time"], one["event"] == "exited"))
 
 
-def find_tenures(events, problems):
-    tenures, current = [], {}
+def repeated_release(case, tenures, key, time):
+    """Returns the tenure that a client can release for the second time, or None.
+
+    The Java client of KIP-848 keeps revoked partitions until its reconciliation ends. If it is
+    fenced or stops polling before that, onPartitionsLost receives them with all its others.
+    """
+    own = [one for one in tenures if one.client == key[0]]
+    last = next((one for one in reversed(own) if one.partition == key[1]), None)
+    is_possible = (
+        (case.mode.protocol, case.mode.library) == ("consumer", "java")
+        and time > min(case.first_server_fault, case.first_stall) * SECOND
+        and last
+        and last.is_released
+        and not last.is_also_lost
+        and last.end > own[-1].start
+    )
+    return last if is_possible else None
+
+
+def find_tenures(case, events, problems):
+    tenures, current, losses = [], {}, set()
     for one in events:
         kind, client, time = one["event"], one["client"], one["time"]
         if kind in ("killed", "closed", "exited"):
@@ -56,7 +76,11 @@ def find_tenures(events, problems):
         if kind not in ("assigned", "revoked", *POSITION_EVENTS):
             continue
         key = client, "{0}-{2}".format(*one["partition"])
-        if (key in current) == (kind == "assigned"):
+        is_repeated = kind == "revoked" and key not in current
+        if is_repeated and (tenure := repeated_release(case, tenures, key, time)):
+            tenure.is_also_lost = True
+            losses.add((client, time))
+        elif (key in current) == (kind == "assigned"):
             problems.append(f"{one} contradicts the earlier assignments")
         elif kind == "assigned":
             current[key] = Tenure(*key, time)
@@ -66,6 +90,9 @@ def find_tenures(events, problems):
             tenure.end, tenure.is_released = time, True
         else:
             current[key].positions.append((time, one["to"]))
+    for client, time in losses:
+        if any(one.client == client and one.start < time < one.end for one in tenures):
+            problems.append(f"{client} released a partition twice at {time}, but kept others")
     return tenures
 
 
@@ -86,7 +113,7 @@ def check_final_owners(observed, tenures, problems):
 
 
 def has_steady_coordinator(case, observed):
-    leaders = {state.leader for state in observed.partitions[f"{OFFSETS_TOPIC}-0"]}
+    leaders = {state.leader for state in observed.partitions.get(f"{OFFSETS_TOPIC}-0", [])}
     return case.first_server_fault == UNLIMITED or (case.has_safe_coordinator and leaders == {1})
 
 
@@ -138,7 +165,7 @@ def removal_claims(case, observed, removals):
 
 def release_kinds(case, observed, events, removals, tenure):
     """Returns the events by which the client can have given up the partition."""
-    if tenure.end < min(case.first_server_fault, case.first_stall) * SECOND:
+    if tenure.is_also_lost or tenure.end < min(case.first_server_fault, case.first_stall) * SECOND:
         return {"PartitionsRevoked"}
     is_closing = any(
         one["event"] == "closed" and one["client"] == tenure.client and one["time"] >= tenure.end
@@ -172,6 +199,7 @@ def tenure_claims(case, observed, events, removals, tenures):
                 for one in own
                 if one.is_released
             ]
+            kinds += [{"PartitionsLost"} for one in own if one.is_also_lost]
             yield Claim(
                 "PartitionsAssigned",
                 len(own),
@@ -283,7 +311,7 @@ def possible_lag_zero(case, observed, tenures):
 def group_claims(case, observed, problems):
     """Returns the claims, and the possible results of lag-zero."""
     events = member_events(case, observed)
-    tenures = find_tenures(events, problems)
+    tenures = find_tenures(case, events, problems)
     check_final_owners(observed, tenures, problems)
     removals = list(find_removals(case, observed, events))
     claims = [
