@@ -6,11 +6,15 @@
 from importlib import import_module
 from typing import TYPE_CHECKING
 
-__all__ = ["Cluster", "Counterexample", "Failure", "OdradekError", "PropertyError", "Result", "Run",
-           "Simulation", "SimulationError", "SimulationRun", "View", "Violation", "WaitTimeout",
-           "find_counterexample", "find_program", "independent", "run"]
+__all__ = ["Cluster", "Consumer", "ConsumerRecord", "Counterexample", "Failure", "Future",
+           "GroupMetadata", "KafkaError", "OdradekError", "Producer", "PropertyError",
+           "RecordMetadata", "Result", "Run", "Simulation", "SimulationError", "SimulationRun",
+           "TopicPartition", "View", "Violation", "WaitTimeout", "find_counterexample",
+           "find_program", "independent", "run"]
 
 if TYPE_CHECKING:
+    from ._clients import (Consumer, ConsumerRecord, Future, GroupMetadata, KafkaError, Producer,
+                           RecordMetadata, TopicPartition)
     from ._cluster import Cluster
     from ._program import Failure, OdradekError, find_program
     from ._property_state import independent
@@ -23,7 +27,7 @@ else:
     def __getattr__(name: str) -> object:
         if name in __all__:
             for module in ("._program", "._scenario", "._session", "._property_state",
-                           "._simulation", "._cluster"):
+                           "._clients", "._simulation", "._cluster"):
                 if found := getattr(import_module(module, __name__), name, None):
                     return found
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")

@@ -6,20 +6,20 @@ import os
 import weakref
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
 from . import _unreported
+from ._clients import Consumer, Producer, client_fields, notify_listener
 from ._function_copies import Kept
 from ._program import Failure, StrPath
 from ._property_state import Properties, Property
 from ._scenario import Run, _read_run
 from ._session import (Message, PropertyError, Session, SimulationError, TopicPending,
                        shared_session)
+from ._time import Duration, duration_text
 from ._view import View
 
-Duration = float | str | timedelta  # A number is in seconds.
 ScenarioSource = StrPath | Mapping[str, object]
 Step = Mapping[str, object]
 
@@ -68,13 +68,6 @@ class Counterexample:
 
 def _simulation_run(data: Message) -> SimulationRun:
     return SimulationRun(**vars(_read_run(data["variant"], data)))
-
-
-def _duration_text(duration: Duration) -> str:
-    if isinstance(duration, str):
-        return duration
-    seconds = duration.total_seconds() if isinstance(duration, timedelta) else duration
-    return f"{seconds:.9f}s"
 
 
 def _scenario_fields(scenario: ScenarioSource, settings: Mapping[str, object] | None,
@@ -142,6 +135,7 @@ class Simulation(Kept):
         self._session = session
         self._number = number
         self._properties = Properties()
+        self._listeners: dict[str, object] = {}  # By consumer.
         self._is_finished = False
         # The view can outlive the simulation.
         weakref.finalize(self.view, session.unused.append, number)
@@ -156,8 +150,20 @@ class Simulation(Kept):
     def _command(self, op: str, **fields: object) -> Any:
         __tracebackhide__ = True
         errors: list[BaseException] = []
+        listener_errors: list[BaseException] = []
+
+        def on_listener(call: Message) -> Message:
+            try:
+                notify_listener(self._listeners[call["listener"]], call["method"],
+                                call["partitions"])
+            except BaseException as error:
+                listener_errors.append(error)
+                return _describe(error)
+            return {}
 
         def on_call(call: Message) -> Message:
+            if "listener" in call:
+                return on_listener(call)
             function = self._properties.functions[call["property"]]
             try:
                 holds = _evaluate(function, self.view)
@@ -176,6 +182,10 @@ class Simulation(Kept):
             if errors and not isinstance(errors[0], Exception):  # Such as pytest.skip().
                 raise errors[0] from None
             raise error from (errors[0] if errors else None)
+        except SimulationError:
+            if listener_errors:
+                raise listener_errors[0] from listener_errors[0].__cause__
+            raise
 
     def _register(self, name: str, function: Property) -> int:
         if not isinstance(name, str) or not callable(function):
@@ -201,14 +211,14 @@ class Simulation(Kept):
 
     def run_for(self, duration: Duration) -> None:
         __tracebackhide__ = True
-        self._command("run_for", duration=_duration_text(duration))
+        self._command("run_for", duration=duration_text(duration))
 
     def run_until(self, condition: Property, timeout: Duration) -> float:
         """Returns the seconds until the condition is true, or raises `WaitTimeout`."""
         __tracebackhide__ = True
         number = self._register("", condition)
         try:
-            waited = self._command("run_until", property=number, duration=_duration_text(timeout))
+            waited = self._command("run_until", property=number, duration=duration_text(timeout))
         finally:
             self._properties.remove(number)
         return int(waited) / 1e9
@@ -219,6 +229,23 @@ class Simulation(Kept):
         text = step if isinstance(step, str) else json.dumps(step)
         return list(self._command("apply", text=text))
 
+    def producer(self, name: str, config: Mapping[str, object] | None = None, *,
+                 library: str = "java") -> Producer:
+        """Adds a producer that the test drives, or returns the existing one.
+
+        With its configuration, that also opens a new instance after `close`.
+        """
+        __tracebackhide__ = True
+        self._command("client_producer", **client_fields(name, config, library))
+        return Producer(self, name)
+
+    def consumer(self, name: str, config: Mapping[str, object] | None = None, *,
+                 library: str = "java") -> Consumer:
+        """Adds a consumer that the test drives, or returns the existing one, like `producer`."""
+        __tracebackhide__ = True
+        self._command("client_consumer", **client_fields(name, config, library))
+        return Consumer(self, name)
+
     def copy(self) -> Simulation:
         """Returns an independent simulation with the same past, and copies of the properties."""
         __tracebackhide__ = True
@@ -226,13 +253,16 @@ class Simulation(Kept):
         return copy
 
     def copy_with(self, *variables: object) -> tuple[Any, ...]:
-        """Returns a `copy()`, followed by the copies of the variables that its properties use."""
+        """Returns a `copy()`, followed by the copies of variables, such as clients or futures."""
         __tracebackhide__ = True
-        snapshot = self._properties.snapshot(variables)
+        values = (*variables, *self._listeners.values())
+        snapshot = self._properties.snapshot(values)
         copy = self._attached(self._session,
                               self._command("copy", close=_take_unused(self._session)))
-        return copy, *self._properties.copy_to(copy._properties, snapshot, variables,
-                                               {id(self): copy, id(self.view): copy.view})
+        copies = self._properties.copy_to(copy._properties, snapshot, values,
+                                          {id(self): copy, id(self.view): copy.view})
+        copy._listeners.update(zip(self._listeners, copies[len(variables):], strict=True))
+        return copy, *copies[:len(variables)]
 
     def finish(self) -> SimulationRun:
         """Runs to the end, lets the cluster recover and checks everything."""
@@ -265,7 +295,8 @@ def find_counterexample(scenario: ScenarioSource, seeds: int | range,
 
     A number stands for the seeds from 1 to it. Each simulation is finished after the test. While
     shrinking, the scenarios already contain the test's steps, so `apply` does nothing and the waits
-    end without an error. The test should therefore assert only through properties.
+    end without an error. The test should therefore assert only through properties. If it drives
+    clients, shrinking replays its calls without it, so a violated property of its own is not shrunk.
     """
     __tracebackhide__ = True
     seeds = range(1, seeds + 1) if isinstance(seeds, int) else seeds
