@@ -6,6 +6,7 @@
     tools/test real --short              runs two small scenarios on the newest release
     tools/test real --virtual-time       tests --real in virtual time
     tools/test real --generated 1..60    compares generated scenarios; it has its own --help
+    tools/test real --calls              compares the scripted clients; it has its own --help
     tools/test real --pages              writes the recorded results into the pages that quote them
 
 Every attempt is appended to tests/real/attempts.ndjson, including errors and interruptions; only
