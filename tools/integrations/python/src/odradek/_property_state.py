@@ -75,6 +75,8 @@ class _Uncopied:
         for owner in self._owners.values():
             title = getattr(owner, "__name__", "self")
             for name, value in list(vars(owner).items()):
+                if name.startswith("__annotate"):  # It refers to all attributes, even caches.
+                    continue
                 is_special = name.startswith("__") and name.endswith("__")
                 if isinstance(value, FunctionType) if is_special else name in self._names:
                     found.setdefault(f"{title}.{name}", []).append(value)
