@@ -83,7 +83,8 @@ def two_producers(*timeline):
 
 
 def without_idempotence(action, **parameters):
-    scenario = cluster_with(MODE, {"shop": producer(MODE, "a", {"enable.idempotence": False})})
+    config = {"enable.idempotence": False, "max.in.flight.requests.per.connection": 1}
+    scenario = cluster_with(MODE, {"shop": producer(MODE, "a", config)})
     return scenario | {"timeline": [step(2, action, api="Produce", **parameters)]}
 
 
@@ -191,7 +192,7 @@ class Commands(unittest.TestCase):
             odradek("shrink", "case.json", "--out", "small.json", cwd=folder, code=(0, 1))
             small = json.loads(Path(folder, "small.json").read_text())
         self.assertEqual([one["do"] for one in small["timeline"]], ["drop-response"])
-        self.assertIn("drops the Produce response", call("explain", small, code=(0, 1)).stdout)
+        self.assertIn("drop 1 Produce response", call("explain", small, code=(0, 1)).stdout)
 
     def test_a_run_in_real_time_refuses_it(self):
         done = call("run", without_idempotence("drop-request"), "--real", "4.4.0", code=65)

@@ -86,9 +86,9 @@ class Scaling(unittest.TestCase):
 
     def test_a_rate_is_refused_and_a_shared_id_gets_a_warning(self):
         done = call("validate", pipeline([change(1, rate="1/s")]), code=65)
-        self.assertIn("biller is a transform workload and has no rate", done.stderr)
+        self.assertIn("biller is a transform workload and has no rate", done.stdout)
         done = call("validate", pipeline([change(1, members=2)], transactionalId="one"))
-        self.assertIn("will fence each other", done.stderr)
+        self.assertIn("will fence each other", done.stdout)
 
 
 if __name__ == "__main__":

@@ -54,8 +54,7 @@ bool check_key_field(Decoder& decoder, Node const& place, std::string const& fie
         for (std::string const& needed : match_key_fields({field}))
             if (!std::ranges::contains(known, needed)) {
                 decoder.error(place, fmt::format("{} cannot be matched by \"{}\"", name, field),
-                              known.empty() ? "remove \"match\""
-                                            : listed("it can be matched by", known));
+                              known.empty() ? "remove \"match\"" : "use " + quoted_list(known));
                 return false;
             }
     }
