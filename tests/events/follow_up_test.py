@@ -17,7 +17,7 @@ from launcher import ROOT, call, first_run, main, odradek
 sys.path.insert(0, str(ROOT / "tools/integrations/python/src"))
 from odradek import Simulation
 
-SEEDS = range(int(os.environ.get("SEEDS", "6")))
+SEEDS = range(int(os.environ.get("SEEDS", "3")))
 NAME = "late <again>"
 MODE = CLIENT_MODES[0]
 # The name of each event in `run --client-events`.

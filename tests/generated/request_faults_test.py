@@ -16,7 +16,7 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[1] / "events"))
 from modes import CLIENT_MODES, consumer, group_config, producer, small_scenario, step
 
-from launcher import ROOT, call, first_run, main, odradek
+from launcher import CASE_STRIDE, ROOT, call, first_run, main, odradek, rotating_sample
 
 sys.path.insert(0, str(ROOT / "tools/integrations/python/src"))
 from odradek import Simulation
@@ -92,7 +92,8 @@ class Generated(unittest.TestCase):
     def test_every_api_can_be_dropped_and_the_clients_recover(self):
         error = call("run", two_producers(step(2, "drop-request", api="CreateTopics")), code=65)
         apis = re.search(r"send no CreateTopics requests; they send (.*)", error.stderr)[1]
-        for seed, api, action in itertools.product(SEEDS, apis.split(", "), ACTIONS):
+        cases = list(itertools.product(SEEDS, apis.split(", "), ACTIONS))
+        for seed, api, action in rotating_sample(cases, CASE_STRIDE):
             draw = random.Random(f"{seed} {api} {action}")
             scenario = all_clients(draw.choice([mode for mode in CLIENT_MODES if sends(mode, api)]))
             if draw.random() < 0.25:

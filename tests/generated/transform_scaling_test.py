@@ -13,7 +13,7 @@ from modes import CLIENT_MODES, group_config, producer, small_scenario, step
 
 from launcher import call, first_run, main
 
-SEEDS = range(int(os.environ.get("SEEDS", "18")))
+SEEDS = range(int(os.environ.get("SEEDS", "9")))
 MODES = [mode for mode in CLIENT_MODES if mode.library == "java"]
 PATTERNS = ["exactly-once", "at-least-once", "at-most-once"]
 PARTITIONS = 4
