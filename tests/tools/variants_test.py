@@ -227,9 +227,10 @@ class Table(unittest.TestCase):
                 self.assertEqual(int(row[key]), value // 1000 if key.endswith("Us") else value)
         for command in (["run"], ["run", "--seeds=2"], ["sweep", "--keep-going"]):
             text = launcher.call(command[0], scenario, *command[1:]).stdout
+            [shown] = re.findall(r"(?ms)^  variant .*?^$", text)
+            self.assertLessEqual(max(map(len, shown.splitlines())), 80)
             for bound in self.BOUNDS.values():
-                [title] = re.findall(rf"(?m)^  variant .*{bound['metric']} .*", text)
-                self.assertLessEqual(len(title), 80)
+                self.assertIn(bound["metric"], shown)
 
 
 class Cost(unittest.TestCase):

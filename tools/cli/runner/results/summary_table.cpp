@@ -205,19 +205,15 @@ bool append_if_fits(TextRows& rows, std::vector<std::string> const& cells)
     return fits;
 }
 
-// Appends the metrics that the scenario bounds. Returns further tables for those that do not fit.
-std::vector<TextRows> append_bounded_metrics(TextRows& rows, Table const& table)
+// Appends the metrics that the scenario bounds. Returns, for each row, those that do not fit.
+std::vector<std::string> append_bounded_metrics(TextRows& rows, Table const& table)
 {
-    TextRows names = rows;
-    for (std::vector<std::string>& row : names)
-        row.resize(1);
-    std::vector<TextRows> further;
-    for (TableColumn const& column : std::views::filter(table.columns, is_bound_column)) {
-        std::vector<std::string> const cells = metric_column(table, column.key);
-        if (!append_if_fits(rows, cells) &&
-            (further.empty() || !append_if_fits(further.back(), cells)))
-            append_column(further.emplace_back(names), cells);
-    }
+    std::vector<std::string> further(rows.size());
+    for (TableColumn const& column : std::views::filter(table.columns, is_bound_column))
+        if (auto const cells = metric_column(table, column.key); !append_if_fits(rows, cells))
+            for (std::size_t i = 1; i < cells.size(); ++i)
+                further[i] +=
+                    fmt::format("{}{}: {}", further[i].empty() ? "" : "; ", cells[0], cells[i]);
     return further;
 }
 
@@ -276,14 +272,14 @@ ScreenSection variants_section(Report const& report)
                               index == (culprit != nullptr ? culprit->variant : 0))});
     }
     append_column(rows, metric_column(table, "lost"));
-    std::vector<TextRows> const further = append_bounded_metrics(rows, table);
+    std::vector<std::string> const further = append_bounded_metrics(rows, table);
     append_metrics(rows, table);
     append_column(rows, delay_column(report, table));
     std::vector<std::string> const lines = aligned_lines(rows, "llr");
     for (std::size_t i = 0; i < lines.size(); ++i)
-        section.entries[i].text = lines[i];
-    for (TextRows const& block : further)
-        section.entries.push_back({"\n" + aligned_text(block, "lr"), Relevance::important});
+        section.entries[i].text =
+            lines[i] +
+            (further[i].empty() ? "" : screen_lines(4, further[i], table.columns.size()));
     return table.rows.empty() ? ScreenSection{} : section;
 }
 
