@@ -217,7 +217,8 @@ void Producer::finish_if_done(Env const& env, Out& out)
     if (sender_.accumulator().incomplete() != 0 || finished_)
         return;
     if (served_)
-        flushing_ = call_ || arrivals_.offered() != 0;  // flush() returns.
+        // flush() returns. The flush() of a script never overlaps its send().
+        flushing_ = !is_scripted_ && (call_ || arrivals_.offered() != 0);
     if (!sending_over(env) || transactions_.open)
         return;
     count_unsent(env.now);

@@ -116,7 +116,7 @@ bool Producer::may_call_send(Env const& env, Out& out)
 {
     using State = TransactionManager::State;
     TransactionManager const* const manager = sender_.transactions();
-    if (manager == nullptr)
+    if (manager == nullptr || is_scripted_)
         return true;
     std::optional<OpenTransaction> const& open = transactions_.open;
     if (manager->state() == State::in_transaction)

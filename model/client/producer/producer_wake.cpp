@@ -60,7 +60,7 @@ Instant Producer::wake_for_batches(Env const& env, Instant next)
         if (at > env.now)
             next = std::min(next, at);
     };
-    if (!sender_.may_send() && !config_.is_librdkafka)
+    if (!sender_.may_send() && !config_.is_librdkafka && !is_scripted_)
         return next;
     Accumulator& accumulator = sender_.accumulator();
     if (std::optional<BatchId> const oldest = accumulator.oldest())

@@ -104,7 +104,7 @@ bool Sender::run(Turn const& at)
         if (ask_coordinator(at))
             return false;
         if (!sequences_.has_producer_id())
-            return false;
+            return expire(at);  // Records of send() calls before initTransactions().
     } else if (idempotent_ && !has_producer_id(at)) {
         return at.config.is_librdkafka && expire(at);
     }

@@ -73,6 +73,8 @@ void ScriptedClient::run(Env const& env, Out& out)
             caller.active.reset();
             if (id == final_close) {
                 outcomes_.erase(id);
+                for (ClientCall const& left : listener_.queue)
+                    complete(left.id, illegal_state("no rebalance invoked the listener"), out);
                 return out.exit();
             }
         } else if (is_nested == is_in_listener()) {
@@ -96,7 +98,7 @@ ScriptedClient::Progress ScriptedClient::dispatch(Turn const& turn)
         return succeed(turn);
     }
     if (is_closed_)
-        return method == CallMethod::close
+        return method == CallMethod::close || method == CallMethod::flush
                    ? succeed(turn)
                    : refuse(turn, illegal_state("the client has been closed"));
     is_used_ = true;

@@ -27,6 +27,14 @@ CallError api_timeout()
     return call_timeout("it has not completed within default.api.timeout.ms");
 }
 
+// A seek to an offset gives a partition its position, even before the metadata has its topic.
+bool has_unresolved_position(auto const& manual_partitions)
+{
+    return std::ranges::any_of(manual_partitions, [](auto const& entry) {
+        return !entry.second.id && entry.second.seek && entry.second.seek->offset >= 0;
+    });
+}
+
 }  // namespace
 
 ScriptedConsumer::ScriptedConsumer(std::uint32_t client, Reader consumer)
@@ -286,7 +294,7 @@ ScriptedClient::Progress ScriptedConsumer::commit(Turn const& turn)
         turn.call.stage = resolving;
         // Unlike Kafka, whose requests name the topic, even an asynchronous call waits for its ID.
         auto offsets = resolve(details.offsets, view());
-        if (!offsets)
+        if (!offsets || (!details.has_offsets && has_unresolved_position(manual_)))
             return turn.is_late() ? refuse(turn, api_timeout()) : Progress::waits;
         turn.call.stage = sent;
         turn.call.deadline = Instant::never();
@@ -378,7 +386,9 @@ ScriptedClient::Progress ScriptedConsumer::close(Turn const& turn)
         turn.call.stage = committing;
         turn.call.deadline = turn.env.now + consumer_.config().request_timeout;
     }
-    if (turn.call.stage == committing && (pending_commits_.empty() || turn.is_late())) {
+    bool const waits = !pending_commits_.empty() ||
+                       (consumer_.config().enable_auto_commit && has_unresolved_position(manual_));
+    if (turn.call.stage == committing && (!waits || turn.is_late())) {
         turn.call.stage = closing;
         consumer_.close(turn.env, words::StopReason::asked, turn.out);
     }

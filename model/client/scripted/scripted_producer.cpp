@@ -129,26 +129,39 @@ std::optional<CallError> ScriptedProducer::refusal(CallMethod method) const
 // -- Records ------------------------------------------------------------------------------------
 ScriptedClient::Progress ScriptedProducer::send(Turn const& turn)
 {
+    enum Stage : std::uint8_t { called, accepted, refused };
     CallDetails& details = turn.call.details;
-    if (turn.call.stage++ == 0) {
-        if (std::optional<CallError> error = refusal(CallMethod::send)) {
-            // KafkaProducer.doSend puts an ApiException into the future.
-            bool const is_thrown =
-                error->name == "KafkaException" || error->name == "IllegalStateException";
-            refuse(turn, std::move(*error));
-            turn.outcome.is_thrown = turn.outcome.is_error_essential = is_thrown;
-            return Progress::returned;
+    if (turn.call.stage == called) {
+        turn.call.stage = refusal(CallMethod::send) ? refused : accepted;
+        if (turn.call.stage == accepted)
+            sends_[producer_.next_number()] = {turn.call.id, details.topic};
+        // Since KAFKA-10888, doSend appends the record before it checks the state. So although
+        // the call throws, the next transaction that writes to the partition sends the record.
+        bool const is_kept =
+            version_ >= KafkaVersion{3, 3} && !producer_.config().is_librdkafka &&
+            manager() != nullptr &&
+            (manager()->state() == State::uninitialized || manager()->state() == State::ready);
+        if (turn.call.stage == accepted || is_kept) {
+            GivenRecord record;
+            record.key = std::move(details.key);
+            record.value = std::move(details.value);
+            for (CallHeader& header : details.headers)
+                record.headers.push_back({std::move(header.key), std::move(header.value)});
+            producer_.send(turn.env, details.topic, details.partition.value_or(-1),
+                           std::move(record), turn.out);
         }
-        GivenRecord record;
-        record.key = std::move(details.key);
-        record.value = std::move(details.value);
-        for (CallHeader& header : details.headers)
-            record.headers.push_back({std::move(header.key), std::move(header.value)});
-        sends_[producer_.next_number()] = {turn.call.id, details.topic};
-        producer_.send(turn.env, details.topic, details.partition.value_or(-1), std::move(record),
-                       turn.out);
     }
-    return producer_.blocked_send() ? Progress::waits : Progress::returned;
+    if (producer_.blocked_send())
+        return Progress::waits;
+    if (turn.call.stage == refused) {
+        CallError error = *refusal(CallMethod::send);
+        // KafkaProducer.doSend puts an ApiException into the future.
+        bool const is_thrown =
+            error.name == "KafkaException" || error.name == "IllegalStateException";
+        refuse(turn, std::move(error));
+        turn.outcome.is_thrown = turn.outcome.is_error_essential = is_thrown;
+    }
+    return Progress::returned;
 }
 
 ScriptedClient::Progress ScriptedProducer::flush(Turn const& turn)
