@@ -5,41 +5,61 @@
     tools/test real --calls --short      a sample of six
     tools/test real --calls --show 37    prints a sequence, with the simulator's results
 
-A sequence agrees if every step has the same result. Each other one must be in EXPLAINED.
+A sequence agrees if every step has the same result. Only known differences may remain.
 """
 import argparse
 import json
 import sys
 from collections.abc import Iterable
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from real_kafka import run_on_kafka
+from script import Step
 from sequences import digest, generate
-from simulated import simulate
+from simulated import Result, simulate
 
 Recording = dict[str, Any]  # A sequence's `number` and `digest`, and Kafka's `results`.
 
 RECORDED = Path(__file__).resolve().with_name("recorded.ndjson")
 SAMPLE = [2, 7, 8, 9, 10, 27]
-# The reason for each known difference, by the sequence's number.
-EXPLAINED: dict[int, str] = {}
 
 
-def difference(recording: Recording) -> str:
-    """Describes the first step whose result differs, or is empty."""
+class Difference(NamedTuple):
+    text: str
+    is_known: bool = False
+
+
+def known_reason(steps: list[Step], real: list[Result], index: int, simulated: Result) -> str:
+    step = steps[index]
+    if step["call"] == "subscribe" and not step["topics"]:
+        return "a scripted consumer cannot unsubscribe"
+    if step["call"] == "read" and "thrown" in real[index] and "thrown" not in simulated:
+        earlier = [pair for pair in zip(steps[:index], real)
+                   if [pair[0].get("client")] == step["clients"]]
+        if (any(one.get("config", {}).get("group.protocol") == "consumer" for one, _ in earlier)
+                and any(one["call"] == "position" and "thrown" in result
+                        for one, result in earlier)):
+            return "Java's KIP-848 consumer throws a late error of an earlier call"
+    return ""
+
+
+def difference(recording: Recording) -> Difference | None:
+    """Describes the first step whose result differs."""
     sequence = generate(recording["number"])
     if recording["digest"] != digest(sequence):
-        return "the generator has changed; record the results again with --save"
+        return Difference("the generator has changed; record the results again with --save")
     results = zip(sequence["steps"], recording["results"], simulate(sequence), strict=True)
     for index, (step, real, simulated) in enumerate(results):
-        if real != simulated or "stuck" in real:
-            keys = [key for key in sorted(real | simulated)
-                    if real.get(key) != simulated.get(key) or key == "stuck"]
-            return f"step {index}: {json.dumps(step)[:300]}" + "".join(
-                f"\n    {key}\n      Kafka:   {real.get(key)}\n      Odradek: {simulated.get(key)}"
-                for key in keys)
-    return ""
+        if real == simulated and "stuck" not in real:
+            continue
+        if reason := known_reason(sequence["steps"], recording["results"], index, simulated):
+            return Difference(f"step {index}: {reason}", is_known=True)
+        return Difference(f"step {index}: {json.dumps(step)[:300]}" + "".join(
+            f"\n    {key}\n      Kafka:   {real.get(key)}\n      Odradek: {simulated.get(key)}"
+            for key in sorted(real | simulated)
+            if real.get(key) != simulated.get(key) or key == "stuck"))
+    return None
 
 
 def load(file: Path) -> list[Recording]:
@@ -54,12 +74,11 @@ def record(numbers: Iterable[int]) -> list[Recording]:
 
 
 def report(recordings: list[Recording]) -> bool:
-    different = {one["number"]: text for one in recordings if (text := difference(one))}
-    for number, text in different.items():
-        print(f"known sequence {number}: {EXPLAINED[number]}" if number in EXPLAINED
-              else f"FAIL  sequence {number}, {text}")
+    different = {one["number"]: found for one in recordings if (found := difference(one))}
+    for number, found in different.items():
+        print(f"{'known' if found.is_known else 'FAIL':5} sequence {number}, {found.text}")
     print(f"{len(recordings) - len(different)} of {len(recordings)} call sequences agree")
-    return different.keys() <= EXPLAINED.keys()
+    return all(found.is_known for found in different.values())
 
 
 def number_range(text: str) -> range:

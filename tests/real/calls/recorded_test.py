@@ -2,7 +2,7 @@
 import copy
 import unittest
 
-from compare import EXPLAINED, RECORDED, difference, load
+from compare import RECORDED, difference, load
 from episodes import EPISODES
 from misuse import MISUSES
 from sequences import generate
@@ -13,7 +13,7 @@ class Recorded(unittest.TestCase):
         for recording in load(RECORDED):
             with self.subTest(sequence=recording["number"]):
                 found = difference(recording)
-                self.assertEqual(bool(found), recording["number"] in EXPLAINED, found)
+                self.assertTrue(not found or found.is_known, found and found.text)
 
     def test_the_sequences_contain_every_episode(self) -> None:
         self.assertEqual(
@@ -24,7 +24,9 @@ class Recorded(unittest.TestCase):
         for change in ({"future": [0, 99]}, {"thrown": "TimeoutException"}):
             recording = copy.deepcopy(load(RECORDED)[0])
             recording["results"][1] |= change
-            self.assertRegex(difference(recording), "^step 1: .*send")
+            found = difference(recording)
+            self.assertRegex(found.text, "^step 1: .*send")
+            self.assertFalse(found.is_known)
 
 
 if __name__ == "__main__":

@@ -8,7 +8,7 @@ from script import BROKERS, QUIET_MS, SERVER_CONFIG, TOPIC_CONFIG, VICTIM, Step
 from sequences import Sequence
 
 sys.path.append(str(Path(__file__).resolve().parents[3] / "tools/integrations/python/src"))
-from odradek import KafkaError, Simulation  # noqa: E402
+from odradek import KafkaError, Simulation, SimulationError  # noqa: E402
 
 Result = dict[str, Any]
 Partition = tuple[str, int]
@@ -92,13 +92,15 @@ class Interpreter:
         self.results: list[Result] = []
 
     def run(self, steps: list[Step]) -> list[Result]:
-        self.cluster.run_until(lambda view: view.healthy(), WAIT_LIMIT)
+        self.cluster.run_until(lambda view: view.healthy, WAIT_LIMIT)
         for step in steps:
             self.results.append({})
             try:
                 self.execute(step, step["call"], step.get("client", ""))
             except KafkaError as error:
                 self.put("thrown", name_of(error))
+            except SimulationError as error:
+                self.put("thrown", str(error))
         for result in self.results:
             if "future" in result:
                 future = result["future"]
@@ -122,7 +124,7 @@ class Interpreter:
                 self.wait(self.has_recovered)
             case "crash":
                 self.cluster.run_for(f"{QUIET_MS}ms")
-                self.cluster.apply({"do": "crash", "target": f"broker-{VICTIM}", "for": DOWNTIME})
+                self.cluster.apply({"do": "crash", "target": f"broker:{VICTIM}", "for": DOWNTIME})
             case "sleep":
                 self.cluster.run_for(f"{step['ms']}ms")
             case _ if name in self.producers:
@@ -185,13 +187,13 @@ class Interpreter:
 
     def read(self, step: Step) -> None:
         clients = step["clients"]
-        deadline = self.view.now() + WAIT_LIMIT
+        deadline = self.view.now + WAIT_LIMIT
         count = rounds = 0
         while rounds < 2:
             count += sum(self.poll(name, POLL) for name in clients)
             if "limit" in step and count >= step["limit"]:
                 return
-            if self.view.now() > deadline:
+            if self.view.now > deadline:
                 self.put("stuck", True)
                 return
             is_done = self.share(clients, step["partitions"]) and all(map(self.is_at_end, clients))
@@ -221,13 +223,13 @@ class Interpreter:
             or step["expired"] and one.state == "Ongoing" for one in self.view.transactions())
 
     def has_recovered(self) -> bool:
-        return self.view.healthy() and all(len(one.isr) == len(one.replicas)
+        return self.view.healthy and all(len(one.isr) == len(one.replicas)
                                            for one in self.view.partitions())
 
     def wait(self, condition: Callable[[], bool]) -> None:
-        deadline = self.view.now() + WAIT_LIMIT
+        deadline = self.view.now + WAIT_LIMIT
         while not condition():
-            if self.view.now() > deadline:
+            if self.view.now > deadline:
                 self.put("stuck", True)
                 return
             self.cluster.run_for(POLL)
