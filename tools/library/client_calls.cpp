@@ -16,10 +16,10 @@ namespace odradek {
 
 namespace {
 
-KafkaError public_error(kafka::CallError const& error, kafka::CallMethod method)
+KafkaError public_error(kafka::CallError const& error, std::string_view method)
 {
     using Kind = kafka::CallError::Kind;
-    KafkaError result{fmt::format("{} in {}: {}", error.name, to_string(method), error.message)};
+    KafkaError result{fmt::format("{} in {}: {}", error.name, method, error.message)};
     result.name = error.name;
     result.cause = error.cause;
     result.retriable = error.kind == Kind::retriable;
@@ -37,6 +37,12 @@ GroupMetadata public_metadata(kafka::ConsumerCoordinator const& member)
 kafka::Reader const& reader_at(kafka::Cluster const& cluster, sim::NodeId node)
 {
     return *cluster.engine().process(node).as<kafka::Reader>();
+}
+
+void require_open_consumer(kafka::Reader const& reader, std::string_view method)
+{
+    if (reader.finished() && !reader.has_failed())
+        throw public_error(kafka::illegal_state("the client has been closed"), method);
 }
 
 }  // namespace
@@ -98,6 +104,7 @@ Partitions ClientCalls::assignment(std::string const& consumer, bool only_paused
 {
     kafka::Cluster const& cluster = simulation_->cluster();
     sim::NodeId const node = node_of(consumer);
+    require_open_consumer(reader_at(cluster, node), only_paused ? "paused" : "assignment");
     Partitions all;
     if (cluster.running(node))
         for (kafka::NamedPartition const& named :
@@ -108,9 +115,12 @@ Partitions ClientCalls::assignment(std::string const& consumer, bool only_paused
 
 GroupMetadata ClientCalls::group_metadata(std::string const& consumer) const
 {
-    if (auto const* const member = reader_at(simulation_->cluster(), node_of(consumer)).group())
-        return public_metadata(*member);
-    throw SimulationError(fmt::format("group_metadata: {} has no group.id", consumer));
+    kafka::Reader const& reader = reader_at(simulation_->cluster(), node_of(consumer));
+    require_open_consumer(reader, "group_metadata");
+    if (reader.group() == nullptr)
+        throw public_error({"InvalidGroupIdException", "the consumer has no group.id"},
+                           "group_metadata");
+    return public_metadata(*reader.group());
 }
 
 // -- Calls --------------------------------------------------------------------------------------
@@ -198,7 +208,7 @@ std::optional<KafkaError> ClientCalls::wait(std::size_t number, Until until)
     if (!ended.error || (until == Until::returned && !ended.is_thrown))
         return std::nullopt;
     simulation_->steps().expect_error(calls_[number].addition, ended.error->name);
-    return public_error(*ended.error, method);
+    return public_error(*ended.error, to_string(method));
 }
 
 std::vector<ConsumerRecord> ClientCalls::records(std::size_t number) const

@@ -36,6 +36,15 @@ Future<Value> after_return(std::shared_ptr<ClientCalls> const& calls, Future<Val
     return future;
 }
 
+void refuse_negative_argument(std::int64_t value, std::string const& meaning)
+{
+    if (value >= 0)
+        return;
+    KafkaError error{"IllegalArgumentException: " + meaning + " is negative"};
+    error.name = "IllegalArgumentException";
+    throw error;
+}
+
 CallDetails with_partitions(CallMethod method, Partitions const& partitions, kafka::SeekTo to = {})
 {
     CallDetails details{method};
@@ -77,6 +86,7 @@ std::shared_ptr<ClientCalls> ClientHandle::calls() const { return living_calls(c
 // -- Producers ----------------------------------------------------------------------------------
 Future<RecordMetadata> NowaitProducer::send(ProducerRecord record) const
 {
+    refuse_negative_argument(record.partition.value_or(0), "the partition of send");
     CallDetails details{CallMethod::send, std::move(record.topic), record.partition,
                         std::move(record.key), std::move(record.value)};
     for (RecordHeader& header : record.headers)
@@ -177,8 +187,7 @@ Future<void> Consumer::commit_async(Offsets const& offsets) const
 
 Future<void> NowaitConsumer::seek(TopicPartition const& partition, std::int64_t offset) const
 {
-    if (offset < 0)
-        throw SimulationError("seek: the offset is negative");
+    refuse_negative_argument(offset, "the offset of seek");
     return submit(calls(), name(), with_partitions(CallMethod::seek, {partition}, {offset}));
 }
 

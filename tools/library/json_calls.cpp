@@ -41,6 +41,12 @@ RebalanceListener remote_listener(RemoteCall const& remote)
             function("on_partitions_lost")};
 }
 
+json exception_json(KafkaError const& error)
+{
+    return {{"message", error.what()},      {"name", error.name},           {"cause", error.cause},
+            {"retriable", error.retriable}, {"abortable", error.abortable}, {"fatal", error.fatal}};
+}
+
 json awaited_outcome(ClientCalls& calls, std::size_t number, json const& until)
 {
     json result{{"call", number}};
@@ -49,9 +55,7 @@ json awaited_outcome(ClientCalls& calls, std::size_t number, json const& until)
     bool const is_whole = until == "done";
     if (auto const error = calls.wait(number, is_whole ? ClientCalls::Until::done
                                                        : ClientCalls::Until::returned)) {
-        result["exception"] = {{"message", error->what()},      {"name", error->name},
-                               {"cause", error->cause},         {"retriable", error->retriable},
-                               {"abortable", error->abortable}, {"fatal", error->fatal}};
+        result["exception"] = exception_json(*error);
         return result;
     }
     if (!is_whole)
@@ -97,11 +101,15 @@ json perform_client_request(Simulation& simulation, std::string const& op, json 
     if (op == "client_done")
         return calls.is_done(request.at("call"));
     auto const name = request.at("client").get<std::string>();
-    if (op == "client_assignment")
-        return partitions_json(calls.assignment(name, request.at("paused")));
-    if (op == "client_group") {
-        GroupMetadata const group = calls.group_metadata(name);
-        return {group.group_id, group.generation_id, group.member_id, group.group_instance_id};
+    try {
+        if (op == "client_assignment")
+            return partitions_json(calls.assignment(name, request.at("paused")));
+        if (op == "client_group") {
+            GroupMetadata const group = calls.group_metadata(name);
+            return {group.group_id, group.generation_id, group.member_id, group.group_instance_id};
+        }
+    } catch (KafkaError const& error) {
+        return {{"exception", exception_json(error)}};
     }
     json const& config = request.at("config");
     calls.client(op == "client_producer" ? ClientCalls::Role::producer

@@ -85,6 +85,13 @@ class KafkaError(OdradekError):
         self.fatal = fatal  # Close the client.
 
 
+def _not_negative(value: int, meaning: str) -> int:
+    if isinstance(value, int) and value < 0:
+        name = "IllegalArgumentException"
+        raise KafkaError(f"{name}: {meaning} is negative", name)
+    return value
+
+
 def _bytes(data: Data) -> bytes | None:
     if isinstance(data, str):
         return data.encode(errors="surrogateescape")
@@ -234,7 +241,7 @@ class NowaitProducer(_Calls):
     ) -> Future[RecordMetadata]:
         fields: Message = {"topic": topic, "key": _encoded(key), "value": _encoded(value)}
         if partition is not None:
-            fields["partition"] = partition
+            fields["partition"] = _not_negative(partition, "the partition of send")
         if headers:
             pairs = headers.items() if isinstance(headers, Mapping) else headers
             fields["headers"] = [{"key": name, "value": _encoded(data)} for name, data in pairs]
@@ -339,7 +346,8 @@ class NowaitConsumer(_Calls):
         return self._call("commit_async", _nothing, **_offsets(offsets))
 
     def seek(self, partition: Partition, offset: int) -> Future[None]:
-        return self._call("seek", _nothing, partitions=[_partition(partition)], to=offset)
+        to = _not_negative(offset, "the offset of seek")
+        return self._call("seek", _nothing, partitions=[_partition(partition)], to=to)
 
     def seek_to_beginning(self, partitions: Iterable[Partition] = ()) -> Future[None]:
         return self._call("seek", _nothing, partitions=_partitions(partitions), to="beginning")
@@ -421,11 +429,17 @@ class Consumer(_Client):
         return self._assigned(only_paused=True)
 
     def group_metadata(self) -> GroupMetadata:
-        return GroupMetadata(*self._simulation._command("client_group", client=self.name))
+        return GroupMetadata(*self._read("client_group"))
 
     def _assigned(self, only_paused: bool) -> list[TopicPartition]:
-        pairs = self._simulation._command("client_assignment", client=self.name, paused=only_paused)
+        pairs = self._read("client_assignment", paused=only_paused)
         return [TopicPartition(*pair) for pair in pairs]
+
+    def _read(self, op: str, **fields: object) -> Any:
+        result = self._simulation._command(op, client=self.name, **fields)
+        if isinstance(result, dict):
+            raise KafkaError(**result["exception"])
+        return result
 
 
 def client_fields(name: str, config: Mapping[str, object] | None, library: str) -> Message:
