@@ -377,7 +377,7 @@ ConsumerActivity Reader::activity(Instant now) const
     case Stage::processing:
         return ConsumerActivity::processing;
     case Stage::handed_over:
-        return ConsumerActivity::producing;
+        return script_ ? ConsumerActivity::processing : ConsumerActivity::producing;
     case Stage::committing:
     case Stage::committing_first:
         return ConsumerActivity::committing;

@@ -60,8 +60,9 @@ void GroupFigures::plan_stops(Scenario const& scenario)
 {
     for (Workload const& workload : scenario.workloads) {
         sim::Instant& stop = stops_[group_id_of(workload)];
-        stop =
-            std::max(stop, workload.stop ? sim::Instant{} + *workload.stop : sim::Instant::never());
+        stop = std::max(stop, workload.stop          ? sim::Instant{} + *workload.stop
+                              : workload.is_scripted ? sim::Instant{} + scenario.run.duration
+                                                     : sim::Instant::never());
     }
 }
 

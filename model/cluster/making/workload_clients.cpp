@@ -64,21 +64,10 @@ std::int64_t key_cardinality(Scenario const& scenario, std::string const& topic,
     return largest;
 }
 
-// A scripted client can use any topic.
-std::vector<std::string> defined_topics(Scenario const& scenario)
-{
-    std::vector<std::string> names;
-    for (Topic const& topic : scenario.topics)
-        names.push_back(topic.name);
-    for (Step const& step : scenario.timeline)
-        if (auto const* const creation = std::get_if<CreateTopicDetails>(&step.action.with))
-            names.push_back(creation->topic.name);
-    return names;
-}
-
 // A client asks for the creation of deleted topics, and of undefined ones if the scenario sets
 // auto.create.topics.enable. It waits for the first creation of every other topic.
-TopicsByAsking auto_creation_rules(Scenario const& scenario, std::vector<std::string> const& topics)
+TopicsByAsking auto_creation_rules(Scenario const& scenario, Workload const& workload,
+                                   std::vector<std::string> const& topics)
 {
     TopicsByAsking creates;
     bool const creates_undefined = scenario.cluster.config.contains("auto.create.topics.enable");
@@ -93,6 +82,10 @@ TopicsByAsking auto_creation_rules(Scenario const& scenario, std::vector<std::st
     };
     for (std::string const& name : topics)
         creates.unseen.push_back({name, creates_undefined && !is_defined(name)});
+    // A script can use any topic. It ignores the timeline, which a simulation extends as it runs.
+    if (workload.is_scripted)
+        for (Topic const& topic : scenario.topics)
+            creates.unseen.push_back({topic.name, false});
     creates.once_seen = true;
     creates.others = creates_undefined;
     return creates;
@@ -157,8 +150,8 @@ Transformer make_transformer(Scenario const& scenario, Workload const& workload,
     ProducerConfig producer = resolve_producer_config(scenario.run.kafka, spec.producer_config);
     producer.transactional_id = substitute_member(producer.transactional_id, name);
     producer.send_call = time_of_send(scenario, workload, producer, spec.value);
-    consumer.creates = auto_creation_rules(scenario, spec.topics);
-    producer.creates = auto_creation_rules(scenario, spec.to);
+    consumer.creates = auto_creation_rules(scenario, workload, spec.topics);
+    producer.creates = auto_creation_rules(scenario, workload, spec.to);
     ReaderWorkload reads;
     reads.topics = spec.topics;
     reads.processing = spec.processing;
@@ -206,8 +199,7 @@ Process make_client(Scenario const& scenario, Workload const& workload, std::uin
             config.send_call = time_of_send(scenario, workload, config, producer->value);
         if (!config.is_librdkafka || librdkafka_value(producer->config, Scope::producer,
                                                       "allow.auto.create.topics") == "true")
-            config.creates = auto_creation_rules(
-                scenario, workload.is_scripted ? defined_topics(scenario) : producer->topics);
+            config.creates = auto_creation_rules(scenario, workload, producer->topics);
         if (workload.is_scripted)
             return Process(ScriptedProducer(
                 client,
@@ -228,8 +220,7 @@ Process make_client(Scenario const& scenario, Workload const& workload, std::uin
     if (!reader.config.contains("client.rack"))
         config.client_rack = workload.rack;
     config.group_instance_id = substitute_member(config.group_instance_id, name);
-    config.creates = auto_creation_rules(scenario, workload.is_scripted ? defined_topics(scenario)
-                                                                        : reader.topics);
+    config.creates = auto_creation_rules(scenario, workload, reader.topics);
     if (workload.is_scripted) {
         ReaderWorkload unsubscribed = reader;
         if (unsubscribed.group)

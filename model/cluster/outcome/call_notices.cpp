@@ -19,9 +19,7 @@ std::string unexpected_outcome(CallDetails const& call, CallOutcome const* outco
     if (outcome == nullptr)
         return "was never made, because the client was not running";
     if (!outcome->is_done)
-        return call.is_in_listener || call.method == CallMethod::end_listener
-                   ? "was never made, because no rebalance invoked the listener"
-                   : "had not ended when the run did";
+        return "had not ended when the run did";
     if (!outcome->error)
         return call.error.empty() ? "" : "succeeded, but its step expects " + call.error;
     CallError const& error = *outcome->error;
@@ -29,7 +27,8 @@ std::string unexpected_outcome(CallDetails const& call, CallOutcome const* outco
                            : call.error == error.name)
         return {};
     return fmt::format("failed with {} ({}), {}", error.name, error.message,
-                       call.error.empty() ? "and nothing has handled that"
+                       call.error.empty() ? "which nothing handles; read its result in the test, "
+                                            R"(or state the step's "error")"
                                           : "but its step expects " + call.error);
 }
 

@@ -129,7 +129,9 @@ void RecordNotices::notice_producers()
             sum.records_acknowledged += client.records_acknowledged;
             sum.records_unsettled += client.records_unsettled;
         }
-        if (producer != nullptr && sum.records_sent != 0 && sum.records_acknowledged == 0 &&
+        // A script's failed sends are reported for their calls.
+        if (producer != nullptr && !workload.is_scripted && sum.records_sent != 0 &&
+            sum.records_acknowledged == 0 &&
             has_topics(producer->topics, inputs_.scenario, inputs_.image)) {
             std::string const send_error = most_frequent_error(result_, workload.name, "send");
             std::string const attempt_error =
@@ -200,9 +202,12 @@ void RecordNotices::notice_readers()
             continue;
         Workload const* workload = nullptr;
         for (Workload const& candidate : inputs_.scenario.workloads)
-            if (account.is_group() ? group_of(candidate) == account.name
-                                   : account.name.starts_with(candidate.name + "["))
+            if (!candidate.is_scripted &&
+                (account.is_group() ? group_of(candidate) == account.name
+                                    : account.name.starts_with(candidate.name + "[")))
                 workload = &candidate;
+        if (workload == nullptr)
+            continue;  // A script decides for itself what it reads.
         std::string const reset = offset_reset_of(*workload);
         std::string explanation;
         for (auto const& [reason, count] : account.consumption.missed)

@@ -106,6 +106,7 @@ void SimulatedSteps::apply(ResolvedStep& step, Deed& record)
     case Verb::reset_offsets:
         return clients_.reset_offsets(std::get<ResetOffsetsDetails>(action.with));
     case Verb::call:
+        context_.notes.emplace_back(call_text(std::get<CallDetails>(action.with)));
         for (NodeId const node : step.targets)
             clients_.call(node, {call_id(step.number(), record.occurrence),
                                  std::get<CallDetails>(action.with)});

@@ -104,7 +104,15 @@ std::optional<kafka::Scenario> read_assessed_scenario(AssessedInput const& input
         throw usage_error(
             fmt::format("the scenario has {} variants, but assess takes one", variants.size()),
             "choose it, as in --variant " + shell_word(read.variants.front().variant));
-    return std::move(read.variants[variants.front()]);
+    kafka::Scenario& scenario = read.variants[variants.front()];
+    if (auto const scripted =
+            std::ranges::find_if(scenario.workloads, &kafka::Workload::is_scripted);
+        scripted != scenario.workloads.end())
+        throw usage_error(fmt::format("assess replaces the timeline, so the scripted client {} "
+                                      "would make no calls",
+                                      scripted->name),
+                          "describe its traffic with a producer or consumer workload");
+    return std::move(scenario);
 }
 
 // A broken guarantee can be accepted only by its cause, and a bound is changed in the file.
