@@ -156,6 +156,8 @@ std::size_t ClientCalls::call(std::string const& client, kafka::CallDetails deta
     auto const known = listeners_.find(client);
     details.is_in_listener = known != listeners_.end() && known->second.is_running &&
                              details.method != kafka::CallMethod::end_listener;
+    if (details.is_in_listener && !has_its_process(known->second))
+        throw public_error(kafka::client_killed(), method);
     details.has_listener = listener.has_value();
     if (listener && !details.is_in_listener)
         listeners_[client] = {node, std::move(*listener)};
@@ -250,12 +252,28 @@ bool ClientCalls::is_in_listener() const
     return std::ranges::any_of(listeners_ | std::views::values, &Listener::is_running);
 }
 
+// Until its first event, a restarted process still has the state of the killed one.
+void ClientCalls::after_event()
+{
+    kafka::Cluster const& cluster = simulation_->cluster();
+    for (Listener& listener : listeners_ | std::views::values)
+        if (!listener.is_running && !reader_at(cluster, listener.node).is_in_listener())
+            listener.incarnation = cluster.incarnation(listener.node);
+}
+
+bool ClientCalls::has_its_process(Listener const& listener) const
+{
+    kafka::Cluster const& cluster = simulation_->cluster();
+    return cluster.running(listener.node) &&
+           cluster.incarnation(listener.node) == listener.incarnation;
+}
+
 std::string const* ClientCalls::due_listener() const
 {
     kafka::Cluster const& cluster = simulation_->cluster();
     for (auto const& [name, listener] : listeners_)
         if (!listener.is_running && reader_at(cluster, listener.node).is_in_listener() &&
-            cluster.running(listener.node) && !cluster.paused(listener.node) &&
+            has_its_process(listener) && !cluster.paused(listener.node) &&
             simulation_->accepts_steps())
             return &name;
     return nullptr;
@@ -271,7 +289,6 @@ void ClientCalls::run_listener(std::string const& name)
 {
     kafka::Cluster const& cluster = simulation_->cluster();
     Listener& listener = listeners_.at(name);
-    std::uint32_t const incarnation = cluster.incarnation(listener.node);
     kafka::Reader::ListenerCall const& due = reader_at(cluster, listener.node).listener();
     Partitions partitions;
     for (kafka::TopicPartition const id : due.partitions)
@@ -293,8 +310,7 @@ void ClientCalls::run_listener(std::string const& name)
     }
     try {
         // A listener ends with its process.
-        if (cluster.running(listener.node) && cluster.incarnation(listener.node) == incarnation &&
-            simulation_->accepts_steps()) {
+        if (has_its_process(listener) && simulation_->accepts_steps()) {
             kafka::CallDetails end{kafka::CallMethod::end_listener};
             end.throws = thrown != nullptr;
             wait(call(name, std::move(end)), Until::done);

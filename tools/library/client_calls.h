@@ -49,6 +49,7 @@ public:
     // True if a consumer waits for its listener. run_listeners() must follow before the next event.
     bool has_due_listener() const { return !listeners_.empty() && due_listener() != nullptr; }
     void run_listeners();
+    void after_event();
     bool is_in_listener() const;
     bool empty() const { return calls_.empty(); }
 
@@ -62,12 +63,14 @@ private:
         sim::NodeId node;
         RebalanceListener functions;
         bool is_running{false};
+        std::uint32_t incarnation{0};  // Of the process that can invoke it.
     };
 
     sim::NodeId node_of(std::string const& client) const;
     ClientHandle handle(std::string const& name);
     kafka::CallOutcome const* outcome(std::size_t number) const;
     void name_consumer(kafka::CallDetails& details) const;
+    bool has_its_process(Listener const& listener) const;
     std::string const* due_listener() const;
     void run_listener(std::string const& name);
 

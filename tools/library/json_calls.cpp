@@ -94,14 +94,14 @@ json perform_client_request(Simulation& simulation, std::string const& op, json 
                             RemoteCall const& remote)
 {
     ClientCalls& calls = LibraryAccess::state(simulation).calls();
-    if (op == "client_call")
-        return make_call(calls, request, remote);
     if (op == "client_wait")
         return awaited_outcome(calls, request.at("call"), "done");
     if (op == "client_done")
         return calls.is_done(request.at("call"));
     auto const name = request.at("client").get<std::string>();
     try {
+        if (op == "client_call")
+            return make_call(calls, request, remote);
         if (op == "client_assignment")
             return partitions_json(calls.assignment(name, request.at("paused")));
         if (op == "client_group") {

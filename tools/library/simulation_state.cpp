@@ -176,6 +176,7 @@ bool Simulation::State::step()
     }
     bool const continues = cluster_.step();
     source_.now = std::max(source_.now, cluster_.now());
+    calls_->after_event();
     if (unsigned const changed = changes_.after_event(source_); changed != 0)
         check(changed);
     return continues && !properties_.is_condition_met();

@@ -218,7 +218,7 @@ class _Calls(_Client):
         outcome = self._simulation._command(
             "client_call", client=self.name, method=method, text=text, until=self._until
         )
-        if self._until == "returned" and "exception" in outcome:
+        if "call" not in outcome or (self._until == "returned" and "exception" in outcome):
             raise KafkaError(**outcome["exception"])
         is_done = self._until == "done"
         return Future(self._simulation, outcome["call"], read, outcome if is_done else None)

@@ -296,7 +296,7 @@ def find_counterexample(scenario: ScenarioSource, seeds: int | range,
     A number stands for the seeds from 1 to it. Each simulation is finished after the test. While
     shrinking, the scenarios already contain the test's steps, so `apply` does nothing and the waits
     end without an error. The test should therefore assert only through properties. If it drives
-    clients, shrinking replays its calls without it, so a violated property of its own is not shrunk.
+    clients, shrinking replays its calls without it, so its own properties are not shrunk.
     """
     __tracebackhide__ = True
     seeds = range(1, seeds + 1) if isinstance(seeds, int) else seeds
