@@ -71,10 +71,10 @@ class Pipelines(unittest.TestCase):
         for one in view.processed():
             record = inputs[one.partition, one.offset]
             self.assertEqual((one.kind, one.record, one.key), ("processed", record.id, record.key))
-        for client, group, places in ("audit[0]", "audit", inputs), ("tail[0]", "", {}):
+        for client, group in ("audit[0]", "audit"), ("tail[0]", ""):
             self.assertEqual({(one.partition, one.offset, one.group)
                               for one in view.processed() if one.client == client},
-                             {(*place, group) for place in places})
+                             {(*place, group) for place in inputs})
 
     def check_inputs(self, view, inputs, is_exact):
         made = collections.Counter()

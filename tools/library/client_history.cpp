@@ -22,6 +22,8 @@ void ClientHistory::observe(kafka::check::Fact const& fact)
                    failed->partition, failed->batch, kafka::no_offset, failed->error});
     } else if (auto const* const poll = get_if<kafka::RecordsConsumed>(&fact.is)) {
         add_poll(time, *poll);
+    } else if (auto const* const assigned = get_if<kafka::PartitionsAssigned>(&fact.is)) {
+        state_of(assigned->client).has_group = true;
     } else if (auto const* const done = get_if<kafka::RecordsProcessed>(&fact.is)) {
         add_processed(time, *done);
     } else if (auto const* const transformed = get_if<kafka::RecordsTransformed>(&fact.is)) {
@@ -78,6 +80,8 @@ void ClientHistory::add_poll(sim::Instant time, kafka::RecordsConsumed const& po
             next = polled.erase(next);
         polled.emplace_hint(next, batch->last_offset(), batch);
     }
+    if (!state_of(poll.client).has_group)
+        add_processed(time, {poll.client, "", poll.partition, poll.from, poll.to});
 }
 
 void ClientHistory::add_processed(sim::Instant time, kafka::RecordsProcessed const& work)

@@ -39,6 +39,7 @@ private:
         std::map<kafka::TopicPartition, std::map<kafka::Offset, kafka::BatchRef>> polled;
         std::map<std::uint64_t, OperationRun> inputs;  // By the number of the first output.
         std::vector<OperationRun> undecided_offsets;   // Of its current transaction.
+        bool has_group{false};                         // Only then does it report its processing.
     };
 
     ClientState& state_of(std::uint32_t client);
