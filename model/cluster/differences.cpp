@@ -16,6 +16,7 @@
 #include "model/scenario/conditions/metric_table.h"
 #include "model/scenario/conditions/needs.h"
 #include "model/scenario/extensions.h"
+#include "model/scenario/properties/condition_parts.h"
 #include "model/scenario/sections/verdict_impact.h"
 #include "model/scenario/verbs.h"
 
@@ -117,9 +118,13 @@ public:
     }
 
 private:
-    // Whether a bound applies to more than a metric's final value.
+    // Whether a deadline exists, or a bound applies to more than a metric's final value.
     bool has_bounds_over_time() const
     {
+        if (std::ranges::any_of(scenario_.expect.never, [](Sometimes const& property) {
+                return property.follow_up || uses_metric(property.when, "");
+            }))
+            return true;
         auto const is_final = [](Bound const& limit) { return limit.of == Statistic::last; };
         return std::ranges::any_of(scenario_.expect.metrics, [&](MetricBound const& bound) {
             return is_measured_bound(bound) &&
@@ -336,11 +341,17 @@ private:
 
     void review_timed_out_commits()
     {
-        bool const bounds_progress =
-            std::ranges::any_of(scenario_.expect.metrics, [](MetricBound const& bound) {
-                return bound.metric == "group.records.repeated" ||
-                       bound.metric.starts_with("consume");
-            });
+        auto const is_limited = [&](std::string_view prefix) {
+            Expect const& expect = scenario_.expect;
+            return std::ranges::any_of(expect.metrics,
+                                       [&](MetricBound const& bound) {
+                                           return bound.metric.starts_with(prefix);
+                                       }) ||
+                   std::ranges::any_of(expect.never, [&](Sometimes const& property) {
+                       return uses_metric(whole_condition(property), prefix);
+                   });
+        };
+        bool const bounds_progress = is_limited("consume") || is_limited("group.records.repeated");
         for (ClientErrorResult const& error : result_.client_errors)
             if (error.call == "commit" && error.error == to_string(Error::request_timed_out) &&
                 has_legacy_coordinator(scenario_.run.kafka, broker_config()))

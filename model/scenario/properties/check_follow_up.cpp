@@ -98,6 +98,14 @@ bool check_follow_up(Decoder& decoder, Fields& fields, Sometimes const& property
                       R"(to forbid an event, write a property without "notFollowedBy")");
         return false;
     }
+    if (std::vector const leaves = condition_leaves(property.when);
+        std::ranges::any_of(leaves, is_event_leaf) && !std::ranges::all_of(leaves, is_event_leaf)) {
+        decoder.error(*fields.get("when"),
+                      "a condition of both events and metrics occurs only once, so later events "
+                      "would have no deadline",
+                      R"(use only events or only metrics in "when")");
+        return false;
+    }
     return check_key(decoder, fields, property);
 }
 
