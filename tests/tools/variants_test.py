@@ -99,6 +99,7 @@ class Patches(unittest.TestCase):
             steps = CONFIG.split("/")
             pointer, rest = "/".join(steps[:depth + 1]), "/".join(["", *steps[depth + 1:]])
             patches = {"first": random_config(chance, [None]), "no-config": None,
+                       "all": {key: values[0] for key, values in KEYS.items()},
                        "v3.9": {"max.poll.records": None, "group.protocol": "consumer"}}
             sweep = {pointer: {name: nested(rest, patch) for name, patch in patches.items()},
                      "/workloads/p/config/acks": ["1", "all"]}
@@ -132,6 +133,8 @@ class Patches(unittest.TestCase):
             ({"/topics/inn/partitions": [1, 2]}, "no value at /topics/inn"),
             ({"/workloads/g/topics/0": {"a": None}}, "cannot be applied"),
             ({CONFIG: {"a": {"no.such.key": 1}}}, "no.such.key"),
+            ({CONFIG: {"a": {"max.poll.record": None}}}, "no variant has that key"),
+            ({"": {"a": {"workloads": {"h": None}}}}, "null removes /workloads/h,"),
         ]:
             with self.subTest(sweep):
                 self.assertIn(message, diagnostics(BASE | {"sweep": sweep})["errors"][0]["message"])
@@ -188,8 +191,9 @@ class Lists(unittest.TestCase):
             (CONFIG, [{}, {"max.poll.records": 1}]), (f"{CONFIG}/max.poll.records", [1, 2]),
             ("/timeline/-", [CRASH, CRASH | {"at": "7s"}]), ("/description", ["a", "b"]),
             ("/cluster/brokers", [{"count": 3}, {"count": 4}]),
+            ("/timeline/0/target", ["broker:1", "broker:2"]),
         ]
-        base = BASE | {"timeline": []}
+        base = BASE | {"timeline": [CRASH]}
         for pointer, values in cases:
             with self.subTest(pointer):
                 self.assertEqual(

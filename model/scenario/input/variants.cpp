@@ -127,6 +127,35 @@ bool is_valid_axis(Node const& root, Member const& axis, Diagnostics& diagnostic
     return true;
 }
 
+// Whether the file or a variant gives the place a value.
+bool has_value_in_any_variant(Node const& root, std::string const& pointer)
+{
+    auto const sets_it = [&](Member const& axis) {
+        auto const has_value = [&](Node const& choice) {
+            Node const* const value = value_at(choice, pointer.substr(axis.name.size()));
+            return value != nullptr && value->kind != Node::Kind::null;
+        };
+        return (pointer + "/").starts_with(axis.name + "/") &&
+               (std::ranges::any_of(axis.value.items, has_value) ||
+                std::ranges::any_of(axis.value.members, has_value, &Member::value));
+    };
+    return value_at(root, pointer) != nullptr ||
+           std::ranges::any_of(root.member("sweep")->value.members, sets_it);
+}
+
+// A misspelled key would leave the variant equal to the file.
+void check_removals(Node const& root, std::string const& pointer, Node const& patch,
+                    Diagnostics& diagnostics)
+{
+    if (patch.kind == Node::Kind::null && !has_value_in_any_variant(root, pointer))
+        diagnostics.error(patch.place, patch.pointer,
+                          fmt::format("null removes {}, but no variant has that key", pointer),
+                          "correct the key, or delete this entry");
+    for (Member const& member : patch.members)
+        check_removals(root, pointer + member.value.pointer.substr(member.value.pointer.rfind('/')),
+                       member.value, diagnostics);
+}
+
 // Returns false if the value has no place. As in RFC 7396, null can only remove a key.
 bool patch_value_at(Node& root, std::string const& pointer, Node const& patch)
 {
@@ -158,6 +187,8 @@ Variants::Variants(Node const& root, Diagnostics& diagnostics) : names_(1)
         if (!is_valid_axis(root, axis, diagnostics))
             continue;
         Node const& values = axis.value;
+        for (Member const& choice : values.members)
+            check_removals(root, axis.name, choice.value, diagnostics);
         count *= values.members.size() + values.items.size();
         if (count > max_variants) {
             diagnostics.error(axis.place, values.pointer,

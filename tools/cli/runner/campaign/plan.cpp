@@ -71,20 +71,17 @@ std::string last_step(std::string const& pointer)
     return step;
 }
 
-// Whether `run` takes the JSON array as the value of the field. The reader decides, because it
-// knows the fields' types. `arguments` has the preceding settings.
-bool is_array_of_field(std::string const& file, SweepArguments arguments,
-                       std::string const& pointer, std::string const& value)
+// Whether `run` takes the value for the field. The reader decides, because it knows the fields'
+// types. A mistake inside the value counts only if `checks_elements`.
+bool is_value_of_field(std::string const& file, SweepArguments arguments,
+                       std::string const& pointer, std::string const& value, bool checks_elements)
 {
-    Json const list = Json::parse(value, nullptr, false);
     auto const field = kafka::pointer_steps(pointer);
-    if (!list.is_array() || !field)
+    if (!field)
         return false;
     arguments.set.push_back(pointer + "=" + value);
     arguments.set.emplace_back("/sweep={}");
-    // A mistake inside an element is reported as in `run`, unless the elements are arrays too.
-    bool const has_only_arrays = std::ranges::all_of(list, &Json::is_array);
-    auto const rejects_array = [&](kafka::Diagnostic const& diagnostic) {
+    auto const rejects_value = [&](kafka::Diagnostic const& diagnostic) {
         auto const place = kafka::pointer_steps(diagnostic.pointer);
         auto const is_same = [](std::string const& step, std::string const& given) {
             return step == given || given == "-";
@@ -92,9 +89,23 @@ bool is_array_of_field(std::string const& file, SweepArguments arguments,
         return diagnostic.severity == kafka::Severity::error && place && !place->empty() &&
                std::ranges::all_of(std::views::zip_transform(is_same, *place, *field),
                                    std::identity{}) &&
-               (place->size() <= field->size() || has_only_arrays);
+               (place->size() <= field->size() || checks_elements);
     };
-    return std::ranges::none_of(load(file, arguments).diagnostics, rejects_array);
+    return std::ranges::none_of(load(file, arguments).diagnostics, rejects_value);
+}
+
+// Whether the field takes the JSON array, but not its first element alone. `arguments` has the
+// preceding settings.
+bool is_array_of_field(std::string const& file, SweepArguments const& arguments,
+                       std::string const& pointer, std::string const& value)
+{
+    Json const list = Json::parse(value, nullptr, false);
+    // A mistake inside an element is reported as in `run`, unless the elements are arrays too.
+    return list.is_array() &&
+           is_value_of_field(file, arguments, pointer, value,
+                             std::ranges::all_of(list, &Json::is_array)) &&
+           (list.empty() ||
+            !is_value_of_field(file, arguments, pointer, list.front().dump(), false));
 }
 
 // A list varies a field, unless it is a value of that field. The other settings go to `fixed`.

@@ -83,7 +83,7 @@ struct RunRecord {
     std::vector<std::uint64_t> required_found;      // By `require` of the scenario.
     std::optional<GroupTotals> groups;              // Where a sweep keeps no more of them.
     std::vector<BoundedMetric> bounded;
-    bool has_searched_causes{false};                // The findings have those that were found.
+    bool has_searched_causes{false};  // The findings have those that were found.
     bool has_searched_settings{false};
     std::optional<std::vector<std::string>> symptom_lines;  // Set by --symptom.
     std::string error;
