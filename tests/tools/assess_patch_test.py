@@ -12,8 +12,9 @@ import unittest
 from typing import Any
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
-from launcher import SCENARIOS, main, odradek
+from launcher import SCENARIOS, case_sample, main, odradek
 
+load_tests = case_sample
 SERVER = """node.id=1
 process.roles=broker,controller
 controller.quorum.voters=1@a:9093,2@b:9093,3@c:9093

@@ -10,7 +10,9 @@ import unittest
 from xml.etree import ElementTree
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
-from launcher import SCENARIOS, first_run, main, odradek
+from launcher import SCENARIOS, case_sample, first_run, main, odradek
+
+load_tests = case_sample
 
 
 def cluster(**producer):

@@ -8,8 +8,9 @@ from pathlib import Path
 from typing import Any
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
-from launcher import call, call_json, main
+from launcher import call, call_json, case_sample, main
 
+load_tests = case_sample
 Json = dict[str, Any]
 MB = 1_000_000
 
