@@ -47,8 +47,9 @@ bool GroupLeader::ensure_topic_metadata(GroupTurn const& context,
         topics_.insert(topics_.end(), member.metadata.topics.begin(), member.metadata.topics.end());
     std::sort(topics_.begin(), topics_.end());
     topics_.erase(std::unique(topics_.begin(), topics_.end()), topics_.end());
+    // ConsumerNetworkClient.ensureFreshMetadata also waits for a topic that was just subscribed.
     bool const has_all_topics =
-        std::includes(subscription.begin(), subscription.end(), topics_.begin(), topics_.end()) ||
+        (!context.metadata.update_wanted() && std::ranges::includes(subscription, topics_)) ||
         std::all_of(topics_.begin(), topics_.end(), [&context](std::string const& name) {
             ClusterView::Topic const* const topic = context.metadata.view().topic(name);
             return topic != nullptr && !topic->partitions.empty();
