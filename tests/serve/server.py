@@ -21,7 +21,8 @@ class Server:
     """A context manager. `scenario` is a dict, or None for the default cluster."""
 
     def __init__(self, scenario=None, *options, port=0):
-        self.temporary = tempfile.TemporaryDirectory()
+        # A killed server's worker can still write its run folder for a moment.
+        self.temporary = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
         self.directory = Path(self.temporary.name)
         command = [PROGRAM, "serve", *[f"--port={port}"] * (port is not None), "--control-port=0",
                    "--format", "json", "--out", str(self.directory / "runs"), *options]
