@@ -57,6 +57,14 @@ WORKLOADS: dict = {
     "transform": {"group": "g", "topics": ["t-0"], "to": "out", "consumerConfig": EARLIEST},
     "share-group": {"group": "g", "topics": ["t-0", "t-1"],
                     "config": {"share.acknowledgement.mode": "explicit"}},
+    "scripted-producer": {},
+    "scripted-consumer": {},
+}
+CALLS: dict = {
+    "scripted-producer": [{"method": "send", "topic": "out", "value": "x" * 500},
+                          {"method": "flush"}],
+    "scripted-consumer": [{"method": "assign", "partitions": [{"topic": "t-0", "partition": 0}]},
+                          {"method": "poll", "timeout": "1s"}],
 }
 
 VALUES: dict = {
@@ -178,6 +186,9 @@ def has_warning(scenario, path):
 
 def scenario_for(kind, path):
     scenario = with_fields(SCENARIO, {"/workloads/tested": {"type": kind, **WORKLOADS[kind]}})
+    scenario["timeline"] += [
+        {"at": f"{second}s", "do": "call", "target": "client:tested", "with": details}
+        for second in range(2, 10) for details in CALLS.get(kind, [])]
     matches = [key for key in CONTEXTS if (path + "/").startswith(key + "/")]
     if path.startswith("machine/") and kind in ("producer", "transform"):
         scenario = with_fields(scenario, {"value/size": "900KiB"})
@@ -210,7 +221,8 @@ class WorkloadFields(unittest.TestCase):
         for kind in WORKLOADS:
             fields: dict = {}
             for path, value in changes("", forms[kind]):
-                if (kind, path) not in UNREACHED:
+                # A few calls do not load a machine, whose fields are those of the other types.
+                if (kind, path) not in UNREACHED and not (kind in CALLS and "machine/" in path):
                     fields.setdefault(path, []).append(value)
             for path, values in fields.items():
                 with self.subTest(type=kind, field=path):

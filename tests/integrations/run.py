@@ -51,6 +51,13 @@ def check_hypothesis(project):
     project.shell(pytest, FIXED="1", ODRADEK_PROGRAM="")
     shutil.rmtree(project.folder / "properties")
 
+    shutil.copytree(EXAMPLES / "clients", project.folder / "clients")
+    pytest = "cd clients; ../.venv/bin/pytest -W error"
+    project.shell(pytest, CASES="20", ODRADEK_PROGRAM="")
+    project.shell(pytest, fails=True, MISTAKE="own-offset", ODRADEK_PROGRAM="")
+    project.shell(".venv/bin/odradek replay clients/wrong-invoices.json")
+    shutil.rmtree(project.folder / "clients")
+
 
 def check_pytest(project):
     project.add(EXAMPLES / "python/test_orders.py")

@@ -64,8 +64,8 @@ class Subproject(unittest.TestCase):
     def test_nothing_but_the_library_and_its_headers_come_along(self):
         self.assertEqual([test["name"] for test in self.introspect("tests")], ["cluster"])
         names = {os.path.basename(path) for path in self.introspect("installed").values()}
-        self.assertEqual(names, {"libodradek.a", "odradek.h", "property.h", "simulation.h",
-                                 "view.h", "odradek.pc", "odradekConfig.cmake",
+        self.assertEqual(names, {"libodradek.a", "clients.h", "odradek.h", "property.h",
+                                 "simulation.h", "view.h", "odradek.pc", "odradekConfig.cmake",
                                  "odradekConfigVersion.cmake"})
 
 

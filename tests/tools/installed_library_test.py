@@ -26,8 +26,8 @@ def run(*command, code=0, **options):
     return done.stdout
 
 
-def check_property_guide(place, compile_command):
-    page = (ROOT / "tools/manual/guides/properties.md").read_text()
+def check_guide(place, compile_command, name):
+    page = (ROOT / f"tools/manual/guides/{name}.md").read_text()
     section = page[page.index("## A first test"):]
     (place / "shop.json").write_text(re.search(r"```json\n(.*?)```", section, re.S)[1])
     (place / "shop_test.cpp").write_text("".join(re.findall(r"```cpp\n(.*?)```", page, re.S)))
@@ -68,9 +68,17 @@ with tempfile.TemporaryDirectory() as folder:
 
     examples = Path(shutil.copytree(ROOT / "tools/integrations/examples/properties",
                                     Path(folder, "properties")))
-    check_property_guide(examples, compile_command)
+    check_guide(examples, compile_command, "properties")
     check_property_example(examples, compile_command, "faults_test", 1)
     check_property_example(examples, compile_command, "settings_test", 2, "-lrapidcheck")
+
+    examples = Path(shutil.copytree(ROOT / "tools/integrations/examples/clients",
+                                    Path(folder, "clients")))
+    check_guide(examples, compile_command, "clients")
+    run(*compile_command("exactly_once_test"), cwd=examples)
+    run("./exactly_once_test", cwd=examples)
+    assert "4 invoices after the steps" in run("./exactly_once_test", code=1, cwd=examples,
+                                               env={**os.environ, "MISTAKE": "commit-after"})
 
     if shutil.which("cmake"):
         with open(os.path.join(folder, "CMakeLists.txt"), "w", encoding="utf-8") as file:

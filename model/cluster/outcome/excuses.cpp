@@ -203,7 +203,7 @@ void add_fault_effects(Deed const& step, sim::Instant end, PeriodsByEffect& peri
 
 bool can_make_work_fail(Deed const& step)
 {
-    // Dropped requests and responses apply only to external clients.
+    // A drop is armed for much longer than it acts, so its period would excuse unrelated failures.
     return is_disturbance(step.action) && !drops_messages(step.action);
 }
 
