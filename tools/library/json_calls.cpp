@@ -3,6 +3,8 @@
 #include <stdexcept>
 #include <utility>
 
+#include <nlohmann/json.hpp>
+
 #include "model/base/text/encodings.h"
 #include "tools/library/client_calls.h"
 #include "tools/library/simulation_state.h"

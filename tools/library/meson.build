@@ -81,7 +81,8 @@ odradek_library = static_library('odradek',
   dependencies: [fmt_dep, dl_dep, threads_dep],
   install: true,
 )
-install_headers('odradek/clients.h', 'odradek/odradek.h', 'odradek/property.h', 'odradek/simulation.h',
+install_headers('odradek/clients.h', 'odradek/odradek.h', 'odradek/property.h',
+  'odradek/simulation.h',
   'odradek/view.h', subdir: 'odradek')
 
 # For a project that has this one as a subproject.
