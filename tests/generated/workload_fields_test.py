@@ -25,6 +25,10 @@ FILE_FIELDS = {f"template/{name}" for name in ("keySchema", "valueSchema", "samp
 UNREACHED = {("producer", "machine/sysctl/net.core.rmem_max"),
              *((kind, "machine/sysctl/net.core.wmem_max")
                for kind in ("reader", "consumer-group", "share-group"))}
+# A script's few calls fill no heap and no buffer, and meet no pause.
+UNREACHED |= {(f"scripted-{kind}", f"machine/{name}") for kind in ("producer", "consumer")
+              for name in ("heap", "gc", "maxGcPause", "pauses/every", "sysctl/net.core.wmem_max")}
+UNREACHED |= {("scripted-producer", "machine/sysctl/net.core.rmem_max")}
 
 EARLIEST = {"auto.offset.reset": "earliest"}
 KEYS = {"gen": "uniform", "cardinality": 50}
@@ -221,8 +225,7 @@ class WorkloadFields(unittest.TestCase):
         for kind in WORKLOADS:
             fields: dict = {}
             for path, value in changes("", forms[kind]):
-                # A few calls do not load a machine, whose fields are those of the other types.
-                if (kind, path) not in UNREACHED and not (kind in CALLS and "machine/" in path):
+                if (kind, path) not in UNREACHED:
                     fields.setdefault(path, []).append(value)
             for path, values in fields.items():
                 with self.subTest(type=kind, field=path):

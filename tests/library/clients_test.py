@@ -248,6 +248,19 @@ class Consumers(Base):
                 fill(cluster, 1)
                 self.assertEqual(values(ada.poll(10)), ["0"])
 
+    def test_unsubscribe_commits_nothing(self):
+        for config, is_manual in itertools.product(MEMBERS.values(), (False, True)):
+            with self.subTest(config, manual=is_manual), Simulation(SHOP) as cluster:
+                fill(cluster, 2)
+                audit = cluster.consumer("audit", EARLIEST | config | {"enable.auto.commit": True})
+                audit.assign([FIRST]) if is_manual else audit.subscribe(["orders"])
+                self.assertEqual(len(audit.poll(10)), 2)
+                before = audit.committed([FIRST])
+                cluster.run_for(6)
+                audit.unsubscribe()
+                cluster.run_for(1)
+                self.assertEqual((audit.assignment(), audit.committed([FIRST])), ([], before))
+
     def test_without_a_reset_policy_poll_throws_until_a_seek(self):
         for group in ({}, {"group.id": "g"}):
             with self.subTest(group), Simulation(SHOP) as cluster:
@@ -334,7 +347,10 @@ class Faults(Base):
 
         found = odradek.find_counterexample({**SHOP, "run": {"duration": "40s"}}, 1, test)
         self.assertEqual(found.shrunk.records_lost, 1, found.text)
-        calls = [s["with"] for s in json.loads(found.scenario)["timeline"] if s["do"] == "call"]
+        found.save("found.json")
+        launcher.odradek("shrink", "found.json", "-o", "small.json", code=0)
+        steps = json.loads(Path("small.json").read_text())["timeline"]
+        calls = [step["with"] for step in steps if step["do"] == "call"]
         self.assertLessEqual(len(calls), 2, found.scenario)
         self.assertEqual({call["method"] for call in calls}, {"send"})
 
@@ -397,7 +413,6 @@ class Verdicts(Base):
                 (lambda: cluster.producer("a/b"), "invalid workload name"),
                 (lambda: cluster.producer("audit"), "not a single scripted producer"),
                 (lambda: cluster.consumer("audit", {}), "another configuration"),
-                (lambda: audit.subscribe([]), "at least one topic"),
                 (lambda: audit.commit_sync({FIRST: -1}), "commit_sync: "),
                 (lambda: audit.poll("soon"), "poll: "),
             ]:

@@ -143,6 +143,11 @@ Future<void> NowaitConsumer::subscribe(std::vector<std::string> topics,
     return submit(calls(), name(), std::move(details), std::move(listener));
 }
 
+Future<void> NowaitConsumer::unsubscribe() const
+{
+    return submit(calls(), name(), {CallMethod::unsubscribe});
+}
+
 Future<void> NowaitConsumer::assign(Partitions const& partitions) const
 {
     return submit(calls(), name(), with_partitions(CallMethod::assign, partitions));

@@ -44,6 +44,8 @@ static char const* text_of(MembershipReason reason)
         return "its application has not polled for max.poll.interval.ms";
     case Reason::polls_again:
         return "its application polls again";
+    case Reason::unsubscribes:
+        return "its application called unsubscribe()";
     case Reason::closed:
         return "it is closing";
     }

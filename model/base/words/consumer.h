@@ -67,6 +67,7 @@ enum class MembershipReason : std::uint8_t {
     generation_over,  // Its generation is stale.
     not_polled,
     polls_again,
+    unsubscribes,
     closed,
 };
 struct MembershipStep {

@@ -66,6 +66,7 @@ public:
     void serve_script();
     void use_topic(Env const& env, std::string const& topic, Out& out);
     void subscribe(Env const& env, std::vector<std::string> topics, Out& out);
+    bool unsubscribe(Env const& env, bool is_late, Out& out);  // True when it has ended.
     // resume_work() must follow these three.
     void assign(Env const& env, std::vector<TopicPartition> partitions, Out& out);
     void seek(Env const& env, TopicPartition partition, SeekTo to, Out& out);
@@ -93,6 +94,8 @@ public:
         bool operator==(ListenerCall const&) const = default;
     };
     void set_listener(bool has_listener) { script_->has_listener = has_listener; }
+    // Invokes the listener. Returns true once it has ended, or if there is none.
+    bool notify(RebalanceCallback callback, std::vector<TopicPartition> const& partitions);
     bool is_in_listener() const { return script_ && script_->listener; }
     ListenerCall const& listener() const { return *script_->listener; }
     void end_listener(Env const& env, bool throws, Out& out);
@@ -182,7 +185,6 @@ private:
     void throw_from_poll(Env const& env, Out& out);
     bool needs_positions() const { return script_ && script_->needs_positions; }
     void fetch_offsets_for_script(ConsumerCoordinator::Call const& at);
-    bool notify(RebalanceCallback callback, std::vector<TopicPartition> const& partitions);
     // -- reader_group.cpp: what is different in a group
     void poll_group(Env const& env, Out& out);
     bool call_waits(ConsumerCoordinator::Call const& at);

@@ -30,6 +30,13 @@ void Reader::subscribe(Env const& env, std::vector<std::string> topics, Out& out
     run(env, out);
 }
 
+bool Reader::unsubscribe(Env const& env, bool is_late, Out& out)
+{
+    bool const has_ended = group_->unsubscribe(Group(*this, env, out).call(), is_late);
+    run(env, out);
+    return has_ended;
+}
+
 void Reader::assign(Env const& env, std::vector<TopicPartition> partitions, Out& out)
 {
     std::ranges::sort(partitions);

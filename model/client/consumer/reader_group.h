@@ -65,6 +65,7 @@ public:
     {
         return reader_.notify(callback, partitions);
     }
+    bool has_listener() const override { return !reader_.script_ || reader_.script_->has_listener; }
     bool is_in_listener() const override { return reader_.is_in_listener(); }
     bool has_announced_revocation() const override
     {

@@ -219,8 +219,9 @@ void AbstractCoordinator::reset_generation(GroupTurn const& context, Reason reas
 // AbstractCoordinator.maybeLeaveGroup: static members do not leave.
 void AbstractCoordinator::leave_group(GroupTurn const& context, Reason reason)
 {
-    bool const enabled = reason == Reason::closed ? context.config.leave_group_on_close
-                                                  : context.config.leave_group_on_poll_timeout;
+    bool const enabled = reason == Reason::closed       ? context.config.leave_group_on_close
+                         : reason == Reason::not_polled ? context.config.leave_group_on_poll_timeout
+                                                        : true;
     if (enabled && context.config.group_instance_id.empty() && !identity_.member.empty() &&
         context.coordinator.ready(context)) {
         trace(context, MembershipStep::Kind::leaves, reason);
@@ -233,14 +234,14 @@ void AbstractCoordinator::leave_group(GroupTurn const& context, Reason reason)
     reset_generation(context, reason, false);
 }
 
-void AbstractCoordinator::leave(GroupTurn const& context)
+void AbstractCoordinator::leave(GroupTurn const& context, Reason reason)
 {
     bool const member = in_group();
     if (!assigned_.empty())
         revoke_or_lose(context, assigned_, revokes_on_close());
     set_assigned(context, {});
     if (member)
-        leave_group(context, Reason::closed);
+        leave_group(context, reason);
     rejoin_needed_ = false;
 }
 

@@ -63,7 +63,7 @@ private:
     void on_poll(GroupTurn const& context) override;
     void on_heartbeat_step(GroupTurn const& context, NextOf& next) override;
     void on_subscription_change(GroupTurn const& context) override;
-    void leave(GroupTurn const& context) override;
+    void leave(GroupTurn const& context, words::MembershipReason reason) override;
     bool commits_on_close() const override { return in_group(); }
     bool revokes_on_close() const override
     {

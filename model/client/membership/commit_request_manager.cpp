@@ -388,6 +388,7 @@ void CommitRequestManager::fetch_failed(GroupTurn const& context)
 {
     fetch_.in_flight = false;
     fetch_.at = context.env.now + context.config.retry_backoff;
+    fetch_.error = Error::network_exception;
 }
 
 void CommitRequestManager::on_fetched(GroupTurn const& context, asked::OffsetFetch const& pending,
@@ -398,7 +399,8 @@ void CommitRequestManager::on_fetched(GroupTurn const& context, asked::OffsetFet
     // (sameRequest).
     if (pending.sent != context.member.identity() && !context.config.consumer_protocol)
         return;
-    auto const back_off = [&] {
+    auto const back_off = [&](Error error) {
+        fetch_.error = error;
         fetch_.at = context.env.now +
                     exponential_backoff(context.env, fetch_site, context.config.retry_backoff,
                                         context.config.retry_backoff_max, fetch_.failures++);
@@ -420,7 +422,7 @@ void CommitRequestManager::on_fetched(GroupTurn const& context, asked::OffsetFet
         if (response.error == Error::not_coordinator ||
             response.error == Error::coordinator_not_available)
             context.coordinator.mark_unknown(context, words::CoordinatorNews::Kind::refuses_fetch);
-        return back_off();
+        return back_off(response.error);
     }
     bool const unstable =
         std::any_of(response.partitions.begin(), response.partitions.end(),
@@ -428,7 +430,7 @@ void CommitRequestManager::on_fetched(GroupTurn const& context, asked::OffsetFet
     if (unstable) {
         // Retry all partitions, because a pending commit may cover offsets that belong together.
         context.out.detail(words::NoCommittedOffsets{context.plan.group});
-        return back_off();
+        return back_off(Error::unstable_offset_commit);
     }
     fetch_.failures = 0;
     if (pending.is_lookup) {

@@ -63,6 +63,11 @@ public:
     // With `is_lookup`, the results go to take_lookup() instead.
     bool fetch(GroupTurn const& context, std::vector<TopicPartition> const& partitions,
                bool is_lookup);
+    // The error of the latest attempt, if its retry is not due before `time`.
+    Error fetch_error_until(Instant time) const
+    {
+        return fetch_.at >= time ? fetch_.error : Error::none;
+    }
     bool has_lookup() const { return lookup_.has_value(); }
     std::optional<std::vector<FetchedOffset>> take_lookup() { return std::exchange(lookup_, {}); }
 
@@ -102,6 +107,7 @@ private:
         bool in_flight{false};
         Instant at;  // The end of the retry backoff.
         int failures{0};
+        Error error{Error::none};  // Of the latest failure.
     };
     Instant auto_commit_at_{Instant::never()};
     Instant background_commit_at_{Instant::never()};

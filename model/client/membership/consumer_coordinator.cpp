@@ -84,6 +84,24 @@ void ConsumerCoordinator::assign(Call const& call, std::vector<TopicPartition> p
     std::get<ManualAssignment>(member_).assign(turn(call), std::move(partitions));
 }
 
+bool ConsumerCoordinator::unsubscribe(Call const& call, bool is_late)
+{
+    if (auto* const manual = std::get_if<ManualAssignment>(&member_)) {
+        manual->assign(turn(call), {});
+        return true;
+    }
+    if (!member().close(turn(call), words::MembershipReason::unsubscribes) &&
+        (!is_late || call.consumer.is_in_listener()))
+        return false;
+    // No response to the former member may reach its successor.
+    if (coordinator_.has_requests_in_flight())
+        coordinator_.mark_unknown(turn(call), words::CoordinatorNews::Kind::disconnected);
+    call.out.cancel(timer(TimerKind::group_heartbeat));
+    member_.emplace<ManualAssignment>();
+    member().start(turn(call));
+    return true;
+}
+
 Instant ConsumerCoordinator::wake_at(Instant now) const
 {
     NextOf next{now};

@@ -56,8 +56,14 @@ public:
     // A scripted consumer starts with an empty manual assignment, and then calls one of these.
     void subscribe(Call const& call, std::vector<std::string> topics);
     void assign(Call const& call, std::vector<TopicPartition> partitions);
+    // Leaves the group, and returns to that state. Call it until it returns true. If `is_late`, it
+    // no longer waits for the response.
+    bool unsubscribe(Call const& call, bool is_late);
     CommitRequestManager& commits() { return commits_; }
-    bool close(Call const& call) { return member().close(turn(call)); }
+    bool close(Call const& call)
+    {
+        return member().close(turn(call), words::MembershipReason::closed);
+    }
     std::optional<Error> const& failed() const { return member().failed(); }
 
     // -- The heartbeat thread, at the end of every handler

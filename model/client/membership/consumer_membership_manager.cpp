@@ -153,7 +153,11 @@ void ConsumerMembershipManager::signal_lost(GroupTurn const& context)
 {
     if (context.config.pauses_lost_partitions)
         context.consumer.stop_fetching(assigned_);
-    callbacks_.push_back({Callback::Kind::lost});
+    // Only a listener needs the application's thread.
+    if (context.consumer.has_listener() || context.config.is_librdkafka)
+        callbacks_.push_back({Callback::Kind::lost});
+    else
+        invoke_callback(context, {Callback::Kind::lost});
 }
 
 // Drops the current and target assignments. A fenced member then rejoins.
@@ -193,7 +197,7 @@ void ConsumerMembershipManager::schedule_round(GroupTurn const& context)
 }
 
 // AsyncKafkaConsumer.close: a static member leaves only temporarily.
-void ConsumerMembershipManager::leave(GroupTurn const& context)
+void ConsumerMembershipManager::leave(GroupTurn const& context, Reason reason)
 {
     if (!assigned_.empty())
         revoke_or_lose(context, assigned_, membership_.in_group());
@@ -201,7 +205,7 @@ void ConsumerMembershipManager::leave(GroupTurn const& context)
     set_assigned(context, {});
     if (membership_.silent())
         return;
-    trace(context, MembershipStep::Kind::leaves, Reason::closed);
+    trace(context, MembershipStep::Kind::leaves, reason);
     if (!membership_.is(MembershipState::leaving)) {
         membership_.begin_leaving();
         membership_.leave(!context.config.group_instance_id.empty(), false);

@@ -59,7 +59,7 @@ private:
     {
         resubscribed_ = resubscribed_ || !topics_.empty();
     }
-    void leave(GroupTurn const& context) override;
+    void leave(GroupTurn const& context, words::MembershipReason reason) override;
     void invoke_callbacks(GroupTurn const& context);
     void invoke_callback(GroupTurn const& context, Callback const& callback);
     void signal_lost(GroupTurn const& context);

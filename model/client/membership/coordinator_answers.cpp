@@ -112,10 +112,10 @@ void CoordinatorRequestManager::mark_unknown(GroupTurn const& context,
     if (!coordinator_)
         return;
     context.out.note(words::CoordinatorNews{.kind = reason, .group = context.plan.group});
-    NodeId const node = *coordinator_;
-    coordinator_.reset();
+    bool const has_requests = has_requests_in_flight();
+    NodeId const node = *std::exchange(coordinator_, {});
     // disconnectAsync
-    if (network_.open(node) && network_.in_flight(node) != 0)
+    if (has_requests)
         on_disconnected(context, network_.disconnect(context.env, node, context.out));
     context.commits.fail_queued_commits(context);
 }

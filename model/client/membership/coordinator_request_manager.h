@@ -44,6 +44,11 @@ public:
     void mark_unknown(GroupTurn const& context, words::CoordinatorNews::Kind reason);
     // Whether the connection is ready. Starts connecting if necessary.
     bool ready(GroupTurn const& context);
+    bool has_requests_in_flight() const
+    {
+        return coordinator_ && network_.open(*coordinator_) &&
+               network_.in_flight(*coordinator_) != 0;
+    }
     bool connected() const { return coordinator_ && network_.ready(*coordinator_); }
     // Requires ready().
     template <class Asked>

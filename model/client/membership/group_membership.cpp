@@ -63,12 +63,13 @@ void GroupMembership::match_topic_pattern(GroupTurn const& context)
     on_subscription_change(context);
 }
 
-bool GroupMembership::close(GroupTurn const& context)
+bool GroupMembership::close(GroupTurn const& context, words::MembershipReason reason)
 {
     if (closing_ == Closing::no) {
         closing_ = Closing::committing;
         context.commits.take_sync();
-        if (context.config.enable_auto_commit && commits_on_close() && !failed_)
+        if (reason == words::MembershipReason::closed && context.config.enable_auto_commit &&
+            commits_on_close() && !failed_)
             context.commits.commit_sync(context, context.consumer.consumed());
     }
     if (closing_ == Closing::committing) {
@@ -76,7 +77,7 @@ bool GroupMembership::close(GroupTurn const& context)
             !announce(context, assigned_, revokes_on_close()))
             return false;
         closing_ = Closing::leaving;
-        leave(context);
+        leave(context, reason);
     }
     return !leave_in_flight_;
 }

@@ -42,9 +42,9 @@ public:
     // Whether poll() blocks on the group, and returns no records, for up to its timeout.
     // `lacks_positions` means that some partition has no fetch position yet.
     virtual bool holds_poll(GroupTurn const& context, bool lacks_positions) const = 0;
-    // consumer.close(): makes the final auto-commit, revokes all partitions and leaves. Call it
-    // repeatedly until it returns true.
-    bool close(GroupTurn const& context);
+    // close() or unsubscribe(): revokes all partitions and leaves. Only close() makes a final
+    // auto-commit. Call it repeatedly until it returns true.
+    bool close(GroupTurn const& context, words::MembershipReason reason);
     // Adds the times at which poll() must wake up.
     virtual void consider(NextOf& next) const = 0;
 
@@ -77,7 +77,7 @@ protected:
     // Called when the topics that match the pattern may have changed.
     virtual void on_subscription_change(GroupTurn const& context) = 0;
     // Called by close(), after the final commit.
-    virtual void leave(GroupTurn const& context) = 0;
+    virtual void leave(GroupTurn const& context, words::MembershipReason reason) = 0;
     virtual bool commits_on_close() const { return true; }
     virtual bool revokes_on_close() const { return in_group(); }  // Otherwise they are lost.
 

@@ -78,6 +78,7 @@ public:
     // afterwards. An assignment is announced once, when it has taken effect.
     virtual bool notify(RebalanceCallback callback,
                         std::vector<TopicPartition> const& partitions) = 0;
+    virtual bool has_listener() const = 0;
     virtual bool is_in_listener() const = 0;
     // A revocation was announced, and the listener has returned.
     virtual bool has_announced_revocation() const = 0;

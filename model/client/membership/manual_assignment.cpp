@@ -48,6 +48,9 @@ void ManualAssignment::assign(GroupTurn const& context, std::vector<TopicPartiti
                                            context.plan.at_most_once});
 }
 
-void ManualAssignment::leave(GroupTurn const& context) { set_assigned(context, {}); }
+void ManualAssignment::leave(GroupTurn const& context, words::MembershipReason /*reason*/)
+{
+    set_assigned(context, {});
+}
 
 }  // namespace odradek::kafka

@@ -24,7 +24,7 @@ private:
     void on_poll(GroupTurn const& context) override;
     void on_heartbeat_step(GroupTurn const& /*context*/, NextOf& /*next*/) override {}
     void on_subscription_change(GroupTurn const& /*context*/) override {}
-    void leave(GroupTurn const& context) override;
+    void leave(GroupTurn const& context, words::MembershipReason reason) override;
     void assign_known_partitions(GroupTurn const& context);
 
     std::uint64_t metadata_seen_{0};

@@ -27,6 +27,13 @@ CallError api_timeout()
     return call_timeout("it has not completed within default.api.timeout.ms");
 }
 
+bool unsubscribes(CallDetails const& call)
+{
+    return call.method == CallMethod::unsubscribe ||
+           (call.method == CallMethod::subscribe && call.topics.empty()) ||
+           (call.method == CallMethod::assign && call.partitions.empty());
+}
+
 // A seek to an offset gives a partition its position, even before the metadata has its topic.
 bool has_unresolved_position(auto const& manual_partitions)
 {
@@ -37,8 +44,8 @@ bool has_unresolved_position(auto const& manual_partitions)
 
 }  // namespace
 
-ScriptedConsumer::ScriptedConsumer(std::uint32_t client, Reader consumer)
-    : ScriptedClient(client), consumer_(std::move(consumer))
+ScriptedConsumer::ScriptedConsumer(std::uint32_t client, Reader consumer, KafkaVersion version)
+    : ScriptedClient(client), consumer_(std::move(consumer)), version_(version)
 {
     consumer_.serve_script();
 }
@@ -47,7 +54,9 @@ void ScriptedConsumer::open(Env const& env, Out& out)
 {
     is_subscribed_ = false;
     manual_.clear();
+    lost_at_close_.clear();
     pending_commits_.clear();
+    position_lookup_error_.reset();
     consumer_.on_start(env, out);
 }
 
@@ -97,6 +106,8 @@ ScriptedClient::Progress ScriptedConsumer::advance(Turn const& turn)
     } else if (consumer_.has_failed() && details.method != CallMethod::close) {
         return fail(turn, *refusal(details));
     }
+    if (unsubscribes(details))
+        return unsubscribe(turn);
     switch (details.method) {
     case CallMethod::subscribe:
         return subscribe(turn);
@@ -128,7 +139,7 @@ std::optional<CallError> ScriptedConsumer::refusal(CallDetails const& call) cons
     using enum CallMethod;
     auto const is_any = [&](auto... methods) { return ((call.method == methods) || ...); };
     // Unlike Kafka, which has no such check, and whose state is then undefined.
-    if (call.is_in_listener && is_any(poll, close, subscribe, assign))
+    if (call.is_in_listener && is_any(poll, close, subscribe, CallMethod::unsubscribe, assign))
         return illegal_state(
             fmt::format("a rebalance listener cannot call {}", to_string(call.method)));
     if (is_any(close, end_listener))
@@ -140,6 +151,8 @@ std::optional<CallError> ScriptedConsumer::refusal(CallDetails const& call) cons
     }
     if (is_any(subscribe, commit_sync, commit_async, committed) && consumer_.group() == nullptr)
         return CallError{"InvalidGroupIdException", "the consumer has no group.id"};
+    if (unsubscribes(call))
+        return std::nullopt;
     if (is_any(subscribe) ? !manual_.empty() : is_any(assign) && is_subscribed_)
         return illegal_state("a consumer cannot use both subscribe and assign");
     if (is_any(poll) && !is_subscribed_ && manual_.empty())
@@ -197,9 +210,28 @@ ScriptedClient::Progress ScriptedConsumer::subscribe(Turn const& turn)
 {
     CallDetails const& details = turn.call.details;
     is_subscribed_ = true;
+    lost_at_close_.clear();
     subscribed_topics_.insert(details.topics.begin(), details.topics.end());
     consumer_.set_listener(details.has_listener);
     consumer_.subscribe(turn.env, details.topics, turn.out);
+    return succeed(turn);
+}
+
+ScriptedClient::Progress ScriptedConsumer::unsubscribe(Turn const& turn)
+{
+    ConsumerConfig const& config = consumer_.config();
+    // AsyncKafkaConsumer keeps its groupAssignmentSnapshot, and close() reports that as lost.
+    if (turn.call.stage++ == 0 && is_subscribed_ && config.consumer_protocol &&
+        !config.is_librdkafka && version_ >= KafkaVersion{4, 0})
+        lost_at_close_ = consumer_.group()->assigned();
+    manual_.clear();
+    if (consumer_.group() == nullptr) {
+        apply_assignment(turn.env, true, turn.out);
+        return succeed(turn);
+    }
+    if (consumer_.is_in_listener() || !consumer_.unsubscribe(turn.env, turn.is_late(), turn.out))
+        return Progress::waits;
+    is_subscribed_ = false;
     return succeed(turn);
 }
 
@@ -262,6 +294,8 @@ ScriptedClient::Progress ScriptedConsumer::change_partitions(Turn const& turn)
 ScriptedClient::Progress ScriptedConsumer::poll(Turn const& turn)
 {
     if (turn.call.stage++ == 0) {
+        if (position_lookup_error_)
+            return refuse(turn, *std::exchange(position_lookup_error_, {}));
         turn.call.deadline = turn.env.now + turn.call.details.timeout;
         consumer_.begin_poll(turn.env, turn.call.details.timeout, turn.out);
     }
@@ -323,17 +357,34 @@ ScriptedClient::Progress ScriptedConsumer::position(Turn const& turn)
         std::optional<TopicPartition> const id = assigned_id(named);
         return id ? consumer_.position(*id) : std::nullopt;
     };
-    if (turn.call.stage++ == 0 && !known())
+    if (turn.call.stage++ == 0 && !known()) {
+        position_lookup_error_.reset();
         consumer_.find_positions(turn.env, true, turn.out);
+    }
     std::optional<Offset> const offset = known();
     std::optional<CallError> error = offset ? std::nullopt : take_exception();
     if (!offset && !error && !turn.is_late())
         return Progress::waits;
     consumer_.find_positions(turn.env, false, turn.out);
+    if (!offset && !error)
+        keep_position_timeout(turn.env.now);
     if (!offset)
         return error ? fail(turn, std::move(*error)) : refuse(turn, api_timeout());
     turn.outcome.offsets.push_back({named, offset->value});
     return succeed(turn);
+}
+
+// OffsetsRequestManager.cacheExceptionIfEventExpired keeps the failure for the next call that needs
+// positions. position() ignores it, but poll() throws it since 4.2.
+void ScriptedConsumer::keep_position_timeout(Instant now)
+{
+    ConsumerConfig const& config = consumer_.config();
+    if (!config.polls_asynchronously || config.is_librdkafka || consumer_.group() == nullptr)
+        return;
+    if (Error const cause = consumer_.commits().fetch_error_until(now); cause != Error::none) {
+        position_lookup_error_ = api_timeout();
+        position_lookup_error_->cause = exception_name(cause);
+    }
 }
 
 ScriptedClient::Progress ScriptedConsumer::committed(Turn const& turn)
@@ -382,7 +433,12 @@ ScriptedClient::Progress ScriptedConsumer::committed(Turn const& turn)
 ScriptedClient::Progress ScriptedConsumer::close(Turn const& turn)
 {
     enum Stage : std::uint8_t { called, committing, closing };
+    if (!lost_at_close_.empty() && !consumer_.notify(RebalanceCallback::lost, lost_at_close_))
+        return Progress::waits;
+    lost_at_close_.clear();
     if (turn.call.stage == called) {
+        if (!is_subscribed_)
+            consumer_.set_listener(false);  // It is not told about a manual assignment.
         turn.call.stage = committing;
         turn.call.deadline = turn.env.now + consumer_.config().request_timeout;
     }

@@ -18,7 +18,7 @@ namespace odradek::kafka {
 
 class ScriptedConsumer final : public ScriptedClient {
 public:
-    ScriptedConsumer(std::uint32_t client, Reader consumer);
+    ScriptedConsumer(std::uint32_t client, Reader consumer, KafkaVersion version);
 
     std::tuple<Reader const*, ScriptedClient const*> parts() const { return {&consumer_, this}; }
 
@@ -45,6 +45,7 @@ private:
     void abandon_listener(Env const& env, Out& out) override;
 
     Progress subscribe(Turn const& turn);
+    Progress unsubscribe(Turn const& turn);
     Progress assign(Turn const& turn);
     Progress poll(Turn const& turn);
     Progress commit(Turn const& turn);
@@ -53,6 +54,7 @@ private:
     Progress committed(Turn const& turn);
     Progress close(Turn const& turn);
 
+    void keep_position_timeout(Instant now);
     void apply_assignment(Env const& env, bool has_changed, Out& out);
     ClusterView const& view() const { return consumer_.metadata().view(); }
     // Nothing if the consumer does not have it, or not yet.
@@ -62,13 +64,16 @@ private:
     std::optional<CallError> take_exception();
 
     Reader consumer_;
+    KafkaVersion version_;
     std::set<std::string> subscribed_topics_;
     std::set<NamedPartition> assigned_partitions_;
     // -- One instance.
     bool is_subscribed_{false};
     std::map<NamedPartition, ManualPartition> manual_;
+    std::vector<TopicPartition> lost_at_close_;  // See unsubscribe().
     std::set<CallId> pending_commits_;
     std::uint64_t lookup_updates_{0};  // The metadata's update count when committed() began.
+    std::optional<CallError> position_lookup_error_;  // For the next poll().
 };
 
 }  // namespace odradek::kafka

@@ -39,7 +39,7 @@ void ScriptedProducer::collect(Env const& /*env*/, Out& out)
         auto const sent = sends_.extract(result.number);
         if (!sent)
             continue;
-        auto const& [call, topic] = sent.mapped();
+        auto const& [call, topic, metadata_updates] = sent.mapped();
         if (result.error == Error::none) {
             complete(call, std::nullopt, out).offsets = {NamedOffset{
                 NamedPartition{topic, result.partition.partition}, result.offset.value}};
@@ -48,10 +48,16 @@ void ScriptedProducer::collect(Env const& /*env*/, Out& out)
         if (manager() == nullptr && producer_.finished())
             fatal_ = result.error;
         CallError error = with_state(exception_of(result.error));
-        if (result.partition.partition < 0 && result.error == Error::request_timed_out)
+        if (result.partition.partition < 0 && result.error == Error::request_timed_out) {
+            Metadata const& metadata = producer_.sender().metadata();
+            // KafkaProducer.waitOnMetadata adds the topic's error in the latest response.
+            if (metadata.updates() != metadata_updates && metadata.view().topic(topic) == nullptr &&
+                !producer_.config().is_librdkafka)
+                error.cause = exception_name(Error::unknown_topic_or_partition);
             error.message = fmt::format("within max.block.ms, the metadata did not have {} with "
                                         "this partition, or buffer.memory had no room",
                                         topic);
+        }
         complete(call, std::move(error), out).is_error_essential = manager() == nullptr;
     }
 }
@@ -134,7 +140,8 @@ ScriptedClient::Progress ScriptedProducer::send(Turn const& turn)
     if (turn.call.stage == called) {
         turn.call.stage = refusal(CallMethod::send) ? refused : accepted;
         if (turn.call.stage == accepted)
-            sends_[producer_.next_number()] = {turn.call.id, details.topic};
+            sends_[producer_.next_number()] = {turn.call.id, details.topic,
+                                               producer_.sender().metadata().updates()};
         // Since KAFKA-10888, doSend appends the record before it checks the state. So although
         // the call throws, the next transaction that writes to the partition sends the record.
         bool const is_kept =

@@ -51,6 +51,7 @@ private:
     struct PendingSend {
         CallId call{0};
         std::string topic;
+        std::uint64_t metadata_updates{0};  // When it was called.
     };
     std::map<std::uint64_t, PendingSend> sends_;  // By record number.
     std::optional<CallMethod> pending_;           // A transition whose result nobody has taken.

@@ -225,9 +225,10 @@ Process make_client(Scenario const& scenario, Workload const& workload, std::uin
         ReaderWorkload unsubscribed = reader;
         if (unsubscribed.group)
             unsubscribed.group->assigns = true;
-        return Process(
-            ScriptedConsumer(client, Reader(client, name, config, unsubscribed, {},
-                                            sim::Instant::never(), bootstrap, scenario.protocol)));
+        return Process(ScriptedConsumer(client,
+                                        Reader(client, name, config, unsubscribed, {},
+                                               sim::Instant::never(), bootstrap, scenario.protocol),
+                                        scenario.run.kafka));
     }
     if (reader.share)
         return Process(make_share_consumer({client, index_in_workload, name, config, reader, stop,

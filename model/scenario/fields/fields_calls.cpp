@@ -112,7 +112,7 @@ constexpr std::array call_fields{
         .as(call_header_shape)
         .only(CallMethod::send)
         .quiet(),
-    field<&CallDetails::topics>("topics", "Topics to subscribe to.")
+    field<&CallDetails::topics>("topics", "Topics to subscribe to. An empty array unsubscribes.")
         .only(CallMethod::subscribe)
         .needed("specify an array of topic names, such as [\"orders\"]"),
     field<&CallDetails::has_listener>(

@@ -62,8 +62,6 @@ std::string call_problem(CallDetails const& call)
             return "the key of a header must be UTF-8";
     if (call.timeout < sim::Duration{})
         return "the timeout is negative";
-    if (call.method == CallMethod::subscribe && call.topics.empty())
-        return "subscribe needs at least one topic; to leave the group, close the consumer";
     if (call.method == CallMethod::position && call.partitions.size() != 1)
         return "position takes exactly one partition";
     if (call.method == CallMethod::send_offsets_to_transaction &&

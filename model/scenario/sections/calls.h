@@ -25,6 +25,7 @@ enum class CallMethod : std::uint8_t {
     abort_transaction,
     // -- Of a consumer.
     subscribe,
+    unsubscribe,
     assign,
     poll,
     commit_sync,
@@ -39,8 +40,8 @@ enum class CallMethod : std::uint8_t {
 // As in the file, in the order of CallMethod.
 inline constexpr std::string_view call_method_names =
     "open close send flush init-transactions begin-transaction send-offsets-to-transaction "
-    "commit-transaction abort-transaction subscribe assign poll commit-sync commit-async seek "
-    "pause resume position committed end-listener";
+    "commit-transaction abort-transaction subscribe unsubscribe assign poll commit-sync "
+    "commit-async seek pause resume position committed end-listener";
 
 std::string_view to_string(CallMethod method);
 constexpr bool is_producer_method(CallMethod method) { return method < CallMethod::subscribe; }

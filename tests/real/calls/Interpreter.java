@@ -136,6 +136,7 @@ final class Interpreter {
                     consumer.subscribe(texts(step.get("topics")));
                 }
             }
+            case "unsubscribe" -> consumer.unsubscribe();
             case "assign" -> consumer.assign(partitions);
             case "poll" -> poll(name, Duration.ofMillis(step.get("ms").asLong()));
             case "commit_sync" -> {

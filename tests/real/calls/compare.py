@@ -32,15 +32,13 @@ class Difference(NamedTuple):
 
 def known_reason(steps: list[Step], real: list[Result], index: int, simulated: Result) -> str:
     step = steps[index]
-    if step["call"] == "subscribe" and not step["topics"]:
-        return "a scripted consumer cannot unsubscribe"
-    if step["call"] == "read" and "thrown" in real[index] and "thrown" not in simulated:
+    error = "NoOffsetForPartitionException"
+    if step["call"] == "read" and real[index].get("thrown") == error and "thrown" not in simulated:
         earlier = [pair for pair in zip(steps[:index], real)
                    if [pair[0].get("client")] == step["clients"]]
         if (any(one.get("config", {}).get("group.protocol") == "consumer" for one, _ in earlier)
-                and any(one["call"] == "position" and "thrown" in result
-                        for one, result in earlier)):
-            return "Java's KIP-848 consumer throws a late error of an earlier call"
+                and any(result.get("thrown") == error for _, result in earlier)):
+            return "Java's KIP-848 consumer throws an error again after a seek"
     return ""
 
 

@@ -137,6 +137,30 @@ def subscribed(s: Script) -> None:
     s.leave(consumer)
 
 
+def unsubscribing(s: Script) -> None:
+    """A consumer gives up its partitions, and then subscribes again or assigns some."""
+    config = reader_config(s) | member_config(s)
+    partitions = s.partitions(s.input)
+    others = [join(s, config, [])] if s.chance(0.4) else []
+    consumer = join(s, config, others)
+    with s.known_coordinator(consumer):
+        call, arguments = s.rng.choice([("unsubscribe", {}), ("unsubscribe", {}),
+                                        ("assign", {"partitions": []})])
+        s.call(consumer, call, **arguments)
+    s.call(consumer, "assignment")
+    s.committed(consumer)
+    for other in others:
+        s.read([other], partitions)
+        s.leave(other)
+    if s.chance(0.5):
+        s.call(consumer, "subscribe", topics=[s.input], listener="record")
+    else:
+        s.call(consumer, "assign", partitions=partitions)
+    s.read([consumer], partitions)
+    use(s, consumer, partitions)
+    s.leave(consumer)
+
+
 def two_members(s: Script) -> None:
     config = reader_config(s) | member_config(s)
     partitions = s.partitions(s.input)
@@ -202,4 +226,4 @@ def audit(s: Script) -> None:
 
 
 EPISODES = [produce, transactions, transactions, assigned, subscribed, two_members, two_members,
-            partial_read, transform, transform]
+            partial_read, transform, transform, unsubscribing]

@@ -259,7 +259,7 @@ def lost_membership(s: Script) -> None:
 
 
 def pending_offsets(s: Script) -> None:
-    """Offsets in an open transaction block committed() and position()."""
+    """Offsets in an open transaction block committed(), position() and poll()."""
     partitions = s.partitions(s.input)
     with s.healthy_cluster():
         producer = s.transactional()
@@ -268,7 +268,10 @@ def pending_offsets(s: Script) -> None:
                group=s.group)
         consumer = s.consumer({"default.api.timeout.ms": SHORT_TIMEOUT_MS})
         s.call(consumer, "assign", partitions=partitions)
-        consumer_calls(s, consumer, [s.rng.choice(["committed", "position"])], partitions[0])
+        if s.chance(0.25):
+            s.call(consumer, "poll", ms=SHORT_TIMEOUT_MS + 3000)
+        else:
+            consumer_calls(s, consumer, [s.rng.choice(["committed", "position"])], partitions[0])
         s.end_transaction(producer)
         s.call(producer, "close")
         s.await_markers()

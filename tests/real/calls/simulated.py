@@ -173,8 +173,8 @@ class Interpreter:
                 self.put("value", names(getattr(consumer, call)()))
             case "group_metadata":
                 self.metadata[name] = consumer.group_metadata()
-            case "close":
-                consumer.close()
+            case "close" | "unsubscribe":
+                getattr(consumer, call)()
             case _:
                 getattr(consumer, call)(partitions)
 

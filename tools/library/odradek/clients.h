@@ -204,6 +204,7 @@ public:
 
     Future<void> subscribe(std::vector<std::string> topics,
                            std::optional<RebalanceListener> listener = {}) const;
+    Future<void> unsubscribe() const;
     Future<void> assign(Partitions const& partitions) const;
     Future<std::vector<ConsumerRecord>> poll(std::chrono::nanoseconds timeout) const;
     // Without offsets, these commit the positions.
@@ -233,6 +234,7 @@ public:
     {
         nowait().subscribe(std::move(topics), std::move(listener)).get();
     }
+    void unsubscribe() const { nowait().unsubscribe().get(); }
     void assign(Partitions const& partitions) const { nowait().assign(partitions).get(); }
     std::vector<ConsumerRecord> poll(std::chrono::nanoseconds timeout) const
     {

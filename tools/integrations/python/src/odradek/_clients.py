@@ -333,6 +333,9 @@ class NowaitConsumer(_Calls):
             self._simulation._listeners[self.name] = listener
         return self._call("subscribe", _nothing, topics=[*topics], listener=listener is not None)
 
+    def unsubscribe(self) -> Future[None]:
+        return self._call("unsubscribe", _nothing)
+
     def assign(self, partitions: Iterable[Partition]) -> Future[None]:
         return self._call("assign", _nothing, partitions=_partitions(partitions))
 
@@ -382,6 +385,9 @@ class Consumer(_Client):
     def subscribe(self, topics: Iterable[str], listener: object = None) -> None:
         """A listener has any of `on_partitions_revoked`, `_assigned` and `_lost`."""
         self._blocking.subscribe(topics, listener).get()
+
+    def unsubscribe(self) -> None:
+        self._blocking.unsubscribe().get()
 
     def assign(self, partitions: Iterable[Partition]) -> None:
         self._blocking.assign(partitions).get()
