@@ -204,8 +204,8 @@ check::ClusterEnd Cluster::state() const
         cluster_end(situation(), settling_ ? now() - quiet_since : sim::Duration{});
     for (auto const& monitor : parts_->figures.monitors())
         monitor->complete(end, situation());
-    end.excuse_of =
-        excuses_of({*scenario_, names_, parts_->figures.limits().brokers, deeds(), heal_time_});
+    end.excuse_of = excuses_of({*scenario_, names_, parts_->figures.limits().brokers, deeds(),
+                                heal_time_, parts_->message_filter.losses()});
     return end;
 }
 history::History Cluster::history() const { return judges().history(state(), names_); }

@@ -132,6 +132,25 @@ class Meaning(unittest.TestCase):
             self.assertGreaterEqual(run["records"]["duplicated"], 1)
             self.assertEqual(run["clients"][0]["latencyUs"]["max"] >= 30e6, not disconnect)
 
+    def test_a_drop_excuses_only_its_own_workload(self):
+        def mostly_fails(action, victim, bandwidth):
+            impatient = {"request.timeout.ms": 1500, "delivery.timeout.ms": 1500, "linger.ms": 0,
+                         "batch.size": 100, "max.in.flight.requests.per.connection": 1}
+            first = producer(MODE, "a", impatient, rate="20/s", value={"size": 4000})
+            scenario = cluster_with(MODE, {"first": first, "second": producer(MODE, "b")}, 10)
+            scenario["network"] = {
+                "links": [{"between": ["client:first", "brokers"], "is": {"bandwidth": bandwidth}}]}
+            scenario["timeline"] = [{"at": "1s", "do": action, "with": {
+                "api": "Produce", "count": 1000, "clientId": victim}}]
+            run = first_run(scenario)
+            self.assertLess(run["clients"][0]["recordsAcknowledged"], 100)
+            return "work-mostly-fails" in [one["name"] for one in run["violations"]]
+
+        for action in ACTIONS:
+            with self.subTest(action):
+                self.assertFalse(mostly_fails(action, "first", "1GB/s"))
+                self.assertTrue(mostly_fails(action, "second", "5KB/s"))
+
     def test_the_parameters_select_the_messages(self):
         for action, (target, parameters, clients) in itertools.product(
                 ACTIONS, (

@@ -74,6 +74,8 @@ struct ClientMessageFilter::Delivery {
 
     bool is_request() const { return input.kind == sim::NetworkInput::Kind::request; }
 
+    NodeId client_node() const { return is_request() ? input.peer.node : input.to; }
+
     bool is_on_deaf_connection() const
     {
         if (!is_request())
@@ -86,7 +88,7 @@ struct ClientMessageFilter::Delivery {
 
     RequestFaults::Effect fire(Message const& message) const
     {
-        NodeId const client = is_request() ? input.peer.node : input.to;
+        NodeId const client = client_node();
         NodeId const server = is_request() ? input.to : input.peer.node;
         Workload const* const workload = simulated_workload_of(client, cluster);
         if (workload == nullptr)
@@ -113,6 +115,7 @@ struct ClientMessageFilter::Delivery {
             is_deaf ? RequestFaults::Effect::silence : fire(message);
         if (effect == RequestFaults::Effect::none)
             return false;
+        filter.losses_[simulated_workload_of(client_node(), cluster)->name].add(env.now, env.now);
         if (out.listening())
             out.notes().emplace_back(fmt::format(
                 "{} drops the {} {} from {}", is_deaf ? "the silent connection" : "a fault",

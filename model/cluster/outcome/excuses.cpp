@@ -165,6 +165,8 @@ bool drops_messages(Action const& action)
     return action.verb == Verb::drop_request || action.verb == Verb::drop_response;
 }
 
+}  // namespace
+
 sim::Instant end_of_fault(Deed const& step, std::vector<Deed> const& applied,
                           sim::Instant heal_time)
 {
@@ -180,6 +182,8 @@ sim::Instant end_of_fault(Deed const& step, std::vector<Deed> const& applied,
         return sim::Instant::never();  // Healing does not undo an operator's step.
     return row.has(VerbRow::persists) || step.action.lasts ? heal_time : step.at;
 }
+
+namespace {
 
 using PeriodsByEffect = std::map<FaultEffect, FaultPeriods>;
 
@@ -203,7 +207,7 @@ void add_fault_effects(Deed const& step, sim::Instant end, PeriodsByEffect& peri
 
 bool can_make_work_fail(Deed const& step)
 {
-    // A drop is armed for much longer than it acts, so its period would excuse unrelated failures.
+    // A drop is armed for much longer than it acts, so only the lost messages count.
     return is_disturbance(step.action) && !drops_messages(step.action);
 }
 
@@ -216,6 +220,8 @@ PeriodsByEffect fault_periods_of(Workload const& workload, ExcuseInputs const& r
     at_start.add_all_brokers();
     sim::Instant const start = sim::Instant{} + workload.start;
     PeriodsByEffect periods;
+    if (auto const lost = run.lost_messages.find(workload.name); lost != run.lost_messages.end())
+        periods[FaultEffect::outage] = lost->second;
     for (Deed const& step : run.applied) {
         if (!can_make_work_fail(step) || !at_start.are_affected_by(step.action))
             continue;

@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <set>
+#include <string>
 #include <vector>
 
 #include "model/base/process/names.h"
@@ -23,7 +24,12 @@ struct ExcuseInputs {
     std::map<TopicId, std::set<BrokerId>> const& brokers;  // Those that have ever had a replica.
     std::vector<Deed> const& applied;
     sim::Instant heal_time;
+    std::map<std::string, FaultPeriods> const& lost_messages;  // By workload.
 };
+
+// When the effect of an applied step ends.
+sim::Instant end_of_fault(Deed const& step, std::vector<Deed> const& applied,
+                          sim::Instant heal_time);
 
 // For ClusterEnd::excuse_of. The function keeps the references in `run`.
 std::function<check::Excuse(check::Attempt const&)> excuses_of(ExcuseInputs const& run);
