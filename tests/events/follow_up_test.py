@@ -211,6 +211,16 @@ class Verdicts(unittest.TestCase):
             scenario["expect"] |= expect
             first_run(scenario, code=code)
 
+    def test_allow_selects_the_topic_of_the_event_whatever_is_matched(self):
+        allowed = {"violation": NAME, "because": "it is tested"}
+        for match in (["partition"], ["topic"], ["broker"], []):
+            for topics, code in (("ab", 0), ("a", 1), ("b", 1)):
+                with self.subTest(match, topics=topics):
+                    scenario = outages(12)
+                    scenario["expect"]["never"][0]["match"] = match
+                    scenario["expect"]["allow"] = [allowed | {"topic": one} for one in topics]
+                    first_run(scenario, code=code)
+
     def test_it_must_be_tested_by_one_seed(self):
         done = call("run", outages(), "--seeds", 2, code=2)
         self.assertIn("IsrShrunk never occurred in 2 runs", done.stdout)
@@ -222,7 +232,7 @@ class Verdicts(unittest.TestCase):
 
     def test_the_run_continues_until_the_deadline_or_is_inconclusive(self):
         scenario = outages(4, notFollowedBy=event("PowerLost"), within="50s", match=[])
-        self.assertEqual(broken(first_run(scenario, code=1)), [("", 2)])
+        self.assertEqual(broken(first_run(scenario, code=1)), [("a-0", 1), ("b-0", 1)])
         scenario["run"]["maxSettleExtension"] = "5s"
         notices = first_run(scenario, code=2)["notices"]
         self.assertEqual([one["name"] for one in notices if one["untried"]], ["property-undecided"])

@@ -83,6 +83,10 @@ class CommitsBelowMinIsr(unittest.TestCase):
                          ["billing"])
         self.assertEqual(
             differences(scenario(GROUP, "4.4", steps=[stall]) | {"expect": repeats}, 0), [])
+        lags = {"never": [{"name": "lags",
+                           "when": {"metric": "consumer.lag", "op": ">", "value": 10**6}}]}
+        self.assertEqual(differences(scenario(GROUP, steps=[stall]) | {"expect": lags}, 2),
+                         ["billing"])
         stopped = scenario({**GROUP, "stop": "10s"}, steps=[stall, delete])
         self.assertEqual(differences(stopped, (0, 2)), ["delete-group"])
 

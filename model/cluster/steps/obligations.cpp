@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "model/scenario/conditions/event_table.h"
 #include "model/scenario/properties/condition_parts.h"
 
 namespace odradek::kafka {
@@ -65,14 +66,33 @@ Obligations::Obligations(Sometimes const& property)
         triggers_.emplace(Labels{}, fresh_trigger_);
 }
 
-void Obligations::add(Labels const& key, std::int64_t times, check::Moment now)
+// Adds only the values that the whole occurrence has in common, because `allow` selects by them.
+Labels Obligations::subject_of(Observation const& observation, Names const& names, Labels key) const
+{
+    auto const* const event = std::get_if<EventCondition>(&property_->when.is);
+    if (event == nullptr || event->count > 1)
+        return key;
+    for (char const* const name : {"topic", "partition", "group", "client"}) {
+        EventField const* const field = find_event(event->event)->field(name);
+        if (field == nullptr || field->values == nullptr)
+            continue;
+        std::vector<std::string> const values = field->values(observation, names);
+        if (!values.empty() && std::ranges::count(values, values.front()) == std::ssize(values))
+            key.try_emplace(name, values.front());
+    }
+    return key;
+}
+
+void Obligations::add(Labels const& key, Labels const& subject, std::int64_t times,
+                      check::Moment now)
 {
     for (; times > 0; --times) {
         std::vector<Waiting>& waiting = waiting_[key];
         if (waiting.empty() || has_progress(waiting.back().follow_up))
             waiting.push_back({fresh_follow_up_, {}});
         waiting.back().numbers.push_back(opened_);
-        open_.emplace(opened_++, Obligation{key, now, now.time + property_->within.value()});
+        open_.emplace(opened_++,
+                      Obligation{key, subject, now, now.time + property_->within.value()});
     }
 }
 
@@ -108,7 +128,8 @@ void Obligations::see(Observation const& observation, Names const& names, check:
         auto const trigger = triggers_.try_emplace(key, fresh_trigger_).first;
         trigger->second.see(observation, names);
         if (trigger->second.waits_for_event())
-            add(key, trigger->second.times_became_true(now.time, {}), now);
+            add(key, subject_of(observation, names, key),
+                trigger->second.times_became_true(now.time, {}), now);
         if (!key.empty() && !has_progress(trigger->second))
             triggers_.erase(trigger);
     }
@@ -119,7 +140,7 @@ void Obligations::check_metrics(MetricSource const& of_trigger, MetricSource con
 {
     if (!fresh_trigger_.waits_for_event())
         for (auto& [key, trigger] : triggers_)
-            add(key, trigger.times_became_true(now.time, of_trigger), now);
+            add(key, key, trigger.times_became_true(now.time, of_trigger), now);
     if (fresh_follow_up_.waits_for_event())
         return;
     for (auto& [key, all] : waiting_) {

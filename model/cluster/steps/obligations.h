@@ -14,7 +14,8 @@
 namespace odradek::kafka {
 
 struct Obligation {
-    Labels key;  // The values of the fields in `match`.
+    Labels key;      // The values of the fields in `match`.
+    Labels subject;  // The key, and the partition, group and client of its event.
     check::Moment opened;
     sim::Instant deadline;
 };
@@ -48,7 +49,8 @@ private:
         std::vector<std::uint64_t> numbers;
     };
 
-    void add(Labels const& key, std::int64_t times, check::Moment now);
+    void add(Labels const& key, Labels const& subject, std::int64_t times, check::Moment now);
+    Labels subject_of(Observation const& observation, Names const& names, Labels key) const;
     // Returns true if the follow-up has occurred.
     bool meets(Waiting& waiting, sim::Instant time, MetricSource const& metrics);
 

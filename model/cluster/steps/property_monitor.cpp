@@ -127,13 +127,14 @@ check::Violation missed_deadline(Sometimes const& entry, Obligation const& misse
                                   to_string(entry.within.value()), to_string(missed.deadline))),
         {check::Proof{missed.opened, sim::one_line(trigger + " occurs")},
          check::Proof{deadline, sim::one_line("the deadline passes without " + follow_up)}});
-    if (missed.key.contains("partition"))
-        violation.partition = {names.topic_id(missed.key.at("topic")),
-                               std::stoi(missed.key.at("partition"))};
-    if (missed.key.contains("group"))
-        violation.subject.group = missed.key.at("group");
-    for (std::uint32_t i = 0; missed.key.contains("client") && i < names.client_count(); ++i)
-        if (names.client(i) == missed.key.at("client"))
+    Labels const& subject = missed.subject;
+    if (subject.contains("topic") && subject.contains("partition"))
+        violation.partition = {names.topic_id(subject.at("topic")),
+                               std::stoi(subject.at("partition"))};
+    if (subject.contains("group"))
+        violation.subject.group = subject.at("group");
+    for (std::uint32_t i = 0; subject.contains("client") && i < names.client_count(); ++i)
+        if (names.client(i) == subject.at("client"))
             violation.subject.client = i;
     return violation;
 }
