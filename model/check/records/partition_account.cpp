@@ -1,6 +1,8 @@
 #include "model/check/records/partition_account.h"
 
 #include <algorithm>
+#include <map>
+#include <optional>
 #include <string>
 
 #include <fmt/format.h>
@@ -20,29 +22,54 @@ struct Obstacle {
     ViolationReason reason{};
 };
 
-Obstacle obstacle_to_reading(RecordBatch const& batch, ReplicaEnd const* leader)
+// Finds the copies of a batch in the leader's final log. Only a missing record needs its index.
+class FinalLog {
+public:
+    explicit FinalLog(ReplicaEnd const* leader) : leader_(leader) {}
+    Obstacle obstacle_to_reading(RecordBatch const& batch);
+
+private:
+    struct Copy {
+        BatchRef stored;
+        Fate fate{};
+        BatchRef damaged;  // The first corrupt batch up to here, if any.
+    };
+
+    void build_index()
+    {
+        copies_.emplace();
+        BatchRef damaged;
+        for (auto const& [stored, fate] : fates_of(*leader_)) {
+            if (stored->damaged && !damaged)
+                damaged = stored;
+            (*copies_)[BatchIdentity(*stored)].push_back({stored, fate, damaged});
+        }
+    }
+
+    ReplicaEnd const* leader_;
+    std::optional<std::map<BatchIdentity, std::vector<Copy>>> copies_;
+};
+
+Obstacle FinalLog::obstacle_to_reading(RecordBatch const& batch)
 {
-    if (leader == nullptr)
+    if (leader_ == nullptr)
         return {"the partition has no leader"};
-    RecordBatch const* damaged = nullptr;
-    for (auto const& [stored, fate] : fates_of(*leader)) {
-        if (stored->damaged && damaged == nullptr)
-            damaged = stored.get();
-        if (BatchIdentity(*stored) != BatchIdentity(batch))
-            continue;
+    if (!copies_)
+        build_index();
+    for (auto const& [stored, fate, damaged] : (*copies_)[BatchIdentity(batch)]) {
         if (fate == Fate::aborted)
             return {"its transaction is marked as aborted in the log"};
-        if (fate == Fate::open && stored->end_offset() > leader->high_watermark)
+        if (fate == Fate::open && stored->end_offset() > leader_->high_watermark)
             return {fmt::format("the high watermark is still below it, at {}",
-                                leader->high_watermark.value),
+                                leader_->high_watermark.value),
                     ViolationReason::above_high_watermark};
         if (fate == Fate::open)
             return {
                 "its transaction has no end marker, so read_committed consumers cannot read it"};
-        if (leader->unreachable.has(stored->last_offset().value))
+        if (leader_->unreachable.has(stored->last_offset().value))
             return {"the leader cannot find its segment in remote storage",
                     ViolationReason::remote_segment_not_found};
-        if (damaged != nullptr)
+        if (damaged)
             return {fmt::format("consumers cannot read past the corrupt batch at offset {}",
                                 damaged->base_offset.value)};
     }
@@ -87,8 +114,8 @@ void list_missing_records(BatchSend const& send, MissingRecords const& missing, 
 }
 
 void check_durability(BatchSend const& send, MissingRecords const& missing,
-                      PartitionAccount::Ending const& end, Ledger& ledger, Names const& names,
-                      Verdicts& verdicts)
+                      PartitionAccount::Ending const& end, FinalLog& log, Ledger& ledger,
+                      Names const& names, Verdicts& verdicts)
 {
     Offset const offset = send.offset == no_offset
                               ? no_offset
@@ -101,7 +128,7 @@ void check_durability(BatchSend const& send, MissingRecords const& missing,
         return;
     if (verdicts.violated_again(invariant, end.partition, missing.count))
         return list_missing_records(send, missing, names, verdicts.find(invariant, end.partition));
-    Obstacle const obstacle = obstacle_to_reading(*send.batch, end.leader);
+    Obstacle const obstacle = log.obstacle_to_reading(*send.batch);
     std::string const message =
         fmt::format("{} was acknowledged (acks={}) at {} for {} {}, but {}",
                     records_text(*send.batch, missing.first, missing.last, names),
@@ -203,6 +230,7 @@ RecordAccount PartitionAccount::close(Ending const& end, SendOutcomes& outcomes,
 {
     if (removals.compacted())
         find_latest_offsets();
+    FinalLog log(end.leader);
     RecordAccount account;
     sends.for_each([&](BatchSend const& send, BatchMarks marked) {
         if (send.outcome == BatchSend::Outcome::unknown &&
@@ -235,7 +263,7 @@ RecordAccount PartitionAccount::close(Ending const& end, SendOutcomes& outcomes,
                 missing.add(index, step);
         }
         if (acknowledged)
-            check_durability(send, missing, end, ledger, names, verdicts);
+            check_durability(send, missing, end, log, ledger, names, verdicts);
     });
     return account;
 }
