@@ -15,6 +15,7 @@
 #include "model/causes/late_offset_incidents.h"
 #include "model/causes/marker_incidents.h"
 #include "model/causes/missed_marker_incidents.h"
+#include "model/causes/restart_incidents.h"
 #include "model/causes/sequence_incidents.h"
 #include "model/causes/server_state_incidents.h"
 #include "model/causes/share/detector.h"
@@ -229,7 +230,7 @@ std::vector<ExplainedCases> Detection::explain(LocatedViolation const& found) co
 }
 
 struct IncidentWatch::Detectors {
-    Detectors(Names const& names, Scenario const& scenario)
+    Detectors(Cluster const& cluster, Names const& names, Scenario const& scenario)
         : logs(names, scenario, evidence),
           divergence(names, evidence),
           clients(names, evidence),
@@ -241,7 +242,8 @@ struct IncidentWatch::Detectors {
           late_offsets(names, evidence),
           servers(names, evidence),
           deletions(names, evidence),
-          coordinators(evidence)
+          coordinators(evidence),
+          restarts(cluster, evidence)
     {
         if (uses_share_groups(scenario) || scenario.external)
             shares.emplace(names, scenario, evidence);
@@ -264,6 +266,7 @@ struct IncidentWatch::Detectors {
     ServerStateIncidents servers;
     DeletionIncidents deletions;
     StaleCoordinatorIncidents coordinators;
+    RestartIncidents restarts;
     std::optional<ShareDetector> shares;
     std::optional<TierDetector> tiers;
     std::optional<SequenceIncidents> sequences;
@@ -273,7 +276,7 @@ struct IncidentWatch::Detectors {
 
 IncidentWatch::IncidentWatch(Cluster& cluster)
     : cluster_(cluster),
-      detectors_(std::make_unique<Detectors>(cluster.names(), cluster.scenario()))
+      detectors_(std::make_unique<Detectors>(cluster, cluster.names(), cluster.scenario()))
 {
     cluster.verdicts().itemize();
 }
@@ -297,6 +300,7 @@ void IncidentWatch::see(check::Fact const& fact)
     all.groups.see(fact);
     all.late_offsets.see(fact);
     all.servers.see(fact);
+    all.restarts.see(fact);
     if (all.shares)
         all.shares->see(fact);
     if (all.tiers)

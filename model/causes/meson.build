@@ -17,6 +17,7 @@ sources += files(
   'log_incidents.cpp',
   'marker_incidents.cpp',
   'missed_marker_incidents.cpp',
+  'restart_incidents.cpp',
   'same_finding.cpp',
   'sequence_incidents.cpp',
   'server_state_incidents.cpp',

@@ -130,6 +130,9 @@ void Chronicle::take(std::string const& what, std::vector<sim::Note> const& note
         settle(number, matter);
     for (Matter const& matter : bearing.rests_on)
         rest_on(number, matter);
+    // It matters which instance of a client has acted.
+    if (proves && steps_[number].by_client)
+        rest_on(number, {Kind::condition, process, {}});
     feel(number);
     for (Matter const& matter : bearing.changes)
         provenance_.change(matter, number);

@@ -103,6 +103,9 @@ void KeyOrderLaws::check_reader_order(ReaderName const& reader, Polls const& pol
 {
     std::string const reader_name =
         reader.group.empty() ? names.client(reader.client) : "group " + reader.group;
+    auto const is_before = [](Moment a, Moment b) {
+        return std::pair(a.time, a.event) < std::pair(b.time, b.event);
+    };
     for (auto const& [key, records] : keys) {
         // Among the records sent earlier, the one that was delivered last.
         Record const* latest = nullptr;
@@ -113,10 +116,8 @@ void KeyOrderLaws::check_reader_order(ReaderName const& reader, Polls const& pol
                 continue;
             verdicts.exercised(law("key-order"));
             bool const same_partition = latest != nullptr && latest->partition == record.partition;
-            bool const later = latest == nullptr ||
-                               (same_partition ? record.offset > latest->offset
-                                               : std::pair(at->time, at->event) >=
-                                                     std::pair(latest_at.time, latest_at.event));
+            bool const later = latest == nullptr || (same_partition ? record.offset > latest->offset
+                                                                    : !is_before(*at, latest_at));
             if (later) {
                 latest = &record;
                 latest_at = *at;
@@ -126,10 +127,11 @@ void KeyOrderLaws::check_reader_order(ReaderName const& reader, Polls const& pol
                 return fmt::format("{} (offset {} of {})", names.record({client, named.number}),
                                    named.offset.value, names.partition(named.partition));
             };
+            // Only the second of the two deliveries makes it a violation.
             verdicts.violated(
                 law("key-order"),
                 violation_of(
-                    record.partition, *at, 1,
+                    record.partition, is_before(*at, latest_at) ? latest_at : *at, 1,
                     fmt::format(
                         "{} received {} before {}, which was sent earlier with the same key",
                         reader_name, name(record), name(*latest)),

@@ -219,6 +219,8 @@ void write_out(ExplainedRun& start, ExplainReport& report)
         });
     if (same == complaints.end())
         return;
+    if (meant.attribution)
+        kafka::explain::set_attribution(*same, *meant.attribution);
     report.chosen = static_cast<std::size_t>(same - complaints.begin());
     report.complaints = std::move(complaints);
     if (start.fixed) {

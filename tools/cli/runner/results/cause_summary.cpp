@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include <array>
@@ -128,6 +129,7 @@ std::string real_kafka_line(std::string_view lead, std::string const& run_comman
 ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const& paint)
 {
     ScreenSection section{"failure"};
+    std::set<std::string> shown;  // Each cause appears once, even if that exceeds the screen.
     for (Report const& report : reports)
         for (std::size_t variant = 0; variant < report.sweep->variants.size(); ++variant) {
             Sweep const& sweep = *report.sweep;
@@ -152,6 +154,8 @@ ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const
                     section, isolate_failure(*kind), *kind->cause,
                     fmt::format("{}, seed {}", title_of(sweep.variants[variant]), count.first_seed),
                     footer, paint);
+                if (shown.insert(section.entries.back().label).second)
+                    section.entries.back().relevance = Relevance::essential;
             }
         }
     return section;

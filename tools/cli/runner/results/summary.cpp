@@ -462,6 +462,13 @@ std::vector<ScreenSection> summary_sections(Report const& report, SummaryRuns co
     std::vector<ScreenSection> sections{symptom_section(report, paint),
                                         verdict_section(report, runs, paint),
                                         cause_section(report, in_detail, paint)};
+    if (has_many_seeds(report) && !sections.back().entries.empty()) {
+        // The failures of a sweep come between its verdict and its notices.
+        ScreenSection notices = sections[1];
+        notices.entries.erase(notices.entries.begin());
+        sections[1].entries.resize(1);
+        sections.push_back(std::move(notices));
+    }
     if (runs.size() == 1)
         sections.push_back(step_section(runs.front()->result));
     sections.push_back(summary_table(report));
