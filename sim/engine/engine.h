@@ -272,6 +272,7 @@ public:
     // paused process. Takes time in proportion to what is under way.
     void check_messages() const;
     // Messages on the network or waiting for a paused process.
+    Message const& message(std::uint32_t handle) const { return messages_[handle]; }
     std::size_t messages_under_way() const { return messages_.size() - free_count_; }
 
 private:

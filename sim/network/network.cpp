@@ -408,20 +408,33 @@ std::size_t Network::connection_count() const
     return connections_.size() - free_connections_.size();
 }
 
-void Network::list_handles(std::vector<std::uint32_t>& handles) const
+std::vector<Network::InFlight> Network::in_flight() const
 {
-    auto const list = [&](SegmentList const& segments) {
-        for (std::uint32_t place = segments.first; place != nil; place = segments_[place].next)
-            if (segments_[place].handle != no_handle)
-                handles.push_back(segments_[place].handle);
+    std::vector<InFlight> all;
+    auto const add = [&](Connection const& connection, End sender, bool is_unread) {
+        Lane const& lane = connection.lanes[at(sender)];
+        for (std::uint32_t place = (is_unread ? connection.unread : lane.under_way).first;
+             place != nil; place = segments_[place].next)
+            if (Segment const& segment = segments_[place]; segment.handle != no_handle)
+                all.push_back(
+                    {connection.nodes[at(sender)], connection.nodes[1 - at(sender)], segment.handle,
+                     segment.departure, segment.arrival, is_unread,
+                     !is_unread && (lane.parked || segment.kind != Segment::Kind::message)});
     };
     for (Connection const& connection : connections_) {
         if (!connection.in_use)
             continue;
-        list(connection.lanes[at(End::client)].under_way);
-        list(connection.lanes[at(End::server)].under_way);
-        list(connection.unread);
+        add(connection, End::client, false);
+        add(connection, End::server, false);
+        add(connection, End::client, true);
     }
+    return all;
+}
+
+void Network::list_handles(std::vector<std::uint32_t>& handles) const
+{
+    for (InFlight const& message : in_flight())
+        handles.push_back(message.handle);
     handles.insert(handles.end(), segments_.dropped().begin(), segments_.dropped().end());
 }
 

@@ -284,6 +284,16 @@ public:
     // Appends the handles of all messages that the network holds, dropped ones included. For
     // checks.
     void list_handles(std::vector<std::uint32_t>& handles) const;
+    struct InFlight {
+        NodeId from;
+        NodeId to;
+        std::uint32_t handle{0};
+        Instant sent;
+        Instant arrival;            // If nothing blocks or holds it.
+        bool is_unread{false};      // It has arrived, and waits behind an earlier request.
+        bool is_obstructed{false};  // It waits for a retransmission, or will never arrive.
+    };
+    std::vector<InFlight> in_flight() const;  // Without the rounds of parked requests.
     std::uint64_t bytes_sent() const;
     // Considers every connection from the client to the server.
     Transit transit(Instant now, NodeId client, NodeId server) const;

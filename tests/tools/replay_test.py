@@ -347,6 +347,7 @@ class Debug(Case):
         self.assertIn('did you mean "step"', user.types("setp\n"))
         self.assertIn("controller-0", user.types("step\n"))
         self.assertIn("broker-1", user.types("\n"))  # The same again.
+        self.assertIn("show violations", user.types("sho\tviol\t\n"))
         user.interrupts("half a li")
         self.assertIn("broker-2", user.types("step\n"))
         self.assertIn("broker-1", user.types("back\n"))

@@ -64,6 +64,8 @@ std::set<std::uint32_t> steps_written_out(std::vector<Step> const& timeline, Aga
     return drawn;
 }
 
+}  // namespace
+
 Step step_of(Deed const& deed, sim::Instant end)
 {
     Step step;
@@ -74,8 +76,6 @@ Step step_of(Deed const& deed, sim::Instant end)
             DurationSpec::constant(std::max(deed.undone.value_or(end) - deed.at, sim::Duration{1}));
     return step;
 }
-
-}  // namespace
 
 bool is_random(Selector const& selector)
 {
@@ -101,7 +101,8 @@ Scenario written_out(Cluster const& cluster, std::uint64_t seed, Again again)
 }
 
 Scenario written_out(Scenario const& was, std::vector<Deed> const& applied,
-                     RequestFaults const& request_faults, std::uint64_t seed, Again again)
+                     RequestFaults const& request_faults, std::uint64_t seed, Again again,
+                     std::optional<std::size_t> omitted)
 {
     Scenario is = was;
     is.run.seed = seed;
@@ -122,6 +123,8 @@ Scenario written_out(Scenario const& was, std::vector<Deed> const& applied,
             if (deed.chaos && !fired)
                 continue;
         }
+        if (omitted && &deed == &applied[*omitted])
+            continue;
         Step const* const written =
             deed.step < was.timeline.size() ? &was.timeline[deed.step] : nullptr;
         if (written != nullptr && !drawn.contains(deed.step)) {

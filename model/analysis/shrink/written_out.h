@@ -3,7 +3,9 @@
 // events that only decided it.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <optional>
 
 #include "model/cluster/cluster.h"
 #include "model/scenario/scenario.h"
@@ -17,10 +19,13 @@ enum class Again : std::uint8_t { as_written, each_time };
 // What has been done so far, with that seed. Steps that were sure of themselves stay as they were
 // written ("when", "leader:orders-0"); what never came is left out.
 Scenario written_out(Cluster const& cluster, std::uint64_t seed, Again again = Again::as_written);
-// The same for a run on any cluster, from its scenario and its applied actions.
+// The same for a run on any cluster, from its scenario and its applied actions. `omitted` is an
+// index into those.
 Scenario written_out(Scenario const& was, std::vector<Deed> const& applied,
                      RequestFaults const& request_faults, std::uint64_t seed,
-                     Again again = Again::as_written);
+                     Again again = Again::as_written, std::optional<std::size_t> omitted = {});
+// One applied action as a step at its time. `end` ends a fault that was never undone.
+Step step_of(Deed const& deed, sim::Instant end);
 
 bool is_random(Selector const& selector);
 // Whether an applied action had no effect. `meant` is the action as the scenario declares it.

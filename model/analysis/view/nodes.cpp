@@ -1,5 +1,7 @@
 #include "model/analysis/view/nodes.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "model/base/protocol/client_quota_entity.h"
@@ -106,6 +108,67 @@ std::string activity(Cluster const& cluster, NodeId node)
         text += (text.empty() ? "" : "; ") +
                 broker_activity(cluster, *broker, process.as<BrokerLifecycle>());
     return text.empty() ? client_activity(process) : text;
+}
+
+static void add_unsent_records(Cluster const& cluster, Producer const& producer,
+                               std::vector<std::string>& lines)
+{
+    Accumulator const& accumulator = producer.sender().accumulator();
+    for (Accumulator::Queue const& queue : accumulator.queues()) {
+        if (queue.batches.empty())
+            continue;
+        std::int64_t records = 0;
+        for (BatchId const id : queue.batches)
+            records += accumulator.pool()[id].records;
+        ProducerBatch const& first = accumulator.pool()[queue.batches.front()];
+        lines.push_back(fmt::format("{}: {} records are queued since {}, after {} failed attempts",
+                                    cluster.names().partition(queue.partition), records,
+                                    sim::to_string(first.created), first.attempts));
+    }
+    for (NodeId const broker : cluster.brokers())
+        for (TopicPartition const id : producer.sender().partitions_in_flight(broker))
+            lines.push_back(fmt::format("{}: a batch awaits the response of {}",
+                                        cluster.names().partition(id), cluster.name(broker)));
+}
+
+static std::string position_text(AssignedPartition const& partition)
+{
+    switch (partition.state) {
+    case AssignedPartition::State::initializing:
+        return "it needs the committed offset";
+    case AssignedPartition::State::awaits_reset:
+        return "it resets its offset";
+    case AssignedPartition::State::awaits_validation:
+        return fmt::format("it validates offset {}", partition.position.offset.value);
+    case AssignedPartition::State::fetching:
+        break;
+    }
+    return fmt::format("it {} at offset {}", partition.fetchable() ? "fetches" : "is paused",
+                       partition.position.offset.value);
+}
+
+std::vector<std::string> pending_work(Cluster const& cluster, NodeId node)
+{
+    Process const& process = cluster.engine().process(node);
+    std::vector<std::string> lines;
+    if (!cluster.running(node))
+        return lines;
+    if (auto const* const reader = process.as<Reader>())
+        for (AssignedPartition const& partition : reader->positions().all())
+            lines.push_back(cluster.names().partition(partition.id) + ": " +
+                            position_text(partition));
+    if (auto const* const producer = process.as<Producer>())
+        add_unsent_records(cluster, *producer, lines);
+    return lines;
+}
+
+std::vector<MessageInFlight> messages_in_flight(Cluster const& cluster)
+{
+    std::vector<MessageInFlight> all;
+    for (sim::Network::InFlight const& transit : cluster.engine().network().in_flight())
+        all.push_back({transit, name_of(cluster.engine().message(transit.handle))});
+    std::ranges::stable_sort(all, {}, [](MessageInFlight const& one) { return one.transit.sent; });
+    return all;
 }
 
 std::optional<MachineUse> machine_use(Cluster const& cluster, NodeId node)

@@ -6,10 +6,12 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "model/client/producer/producer_statistics.h"
 #include "model/cluster/cluster.h"
 #include "model/kafka/machine/use.h"
+#include "sim/network/network.h"
 
 namespace odradek::kafka::view {
 
@@ -48,11 +50,19 @@ struct Client {
     std::size_t pending_admin_requests{0};
 };
 
+struct MessageInFlight {
+    sim::Network::InFlight transit;
+    std::string name;  // "ProduceRequest"
+};
+
 // Both accept any node, and leave the roles that it lacks empty.
 Server server(Cluster const& cluster, NodeId node);
 Client client(Cluster const& cluster, NodeId node);
 // A one-line summary, such as "active controller, epoch 2". Empty for a server that is down.
 std::string activity(Cluster const& cluster, NodeId node);
+// One line for each queue of a producer, and for each partition of a consumer.
+std::vector<std::string> pending_work(Cluster const& cluster, NodeId node);
+std::vector<MessageInFlight> messages_in_flight(Cluster const& cluster);  // The oldest first.
 // Empty unless the scenario gives the server a machine.
 std::optional<MachineUse> machine_use(Cluster const& cluster, NodeId node);
 // In ZooKeeper mode: the controller's image, with the configurations that only ZooKeeper stores.

@@ -12,6 +12,8 @@
 #if __has_include(<editline/readline.h>)
 #include <cerrno>
 #include <csignal>
+#include <cstring>
+#include <set>
 
 #include <editline/readline.h>
 #include <sys/select.h>
@@ -51,8 +53,31 @@ int next_key(std::FILE* terminal)
     return key;
 }
 
-std::optional<std::string> read_line(std::string const& prompt)
+// The callbacks of libedit have no parameter for these.
+Completer const* current_completer = nullptr;
+std::set<std::string> unreported_matches;
+
+char* next_match(char const* /*word*/, int /*state*/)
 {
+    return unreported_matches.empty()
+               ? nullptr
+               : ::strdup(unreported_matches.extract(unreported_matches.begin()).value().c_str());
+}
+
+char** matches_of_word(char const* word, int start, int /*end*/)
+{
+    rl_attempted_completion_over = 1;  // No file names.
+    for (std::string& known :
+         (*current_completer)({rl_line_buffer, static_cast<std::size_t>(start)}))
+        if (known.starts_with(word))
+            unreported_matches.insert(std::move(known));
+    return rl_completion_matches(word, next_match);
+}
+
+std::optional<std::string> read_line(std::string const& prompt, Completer const& completer)
+{
+    current_completer = &completer;
+    rl_attempted_completion_function = matches_of_word;
     // A bundled libedit does not know where this system describes its terminals.
     ::setenv("TERMINFO_DIRS", "/etc/terminfo:/lib/terminfo:/usr/share/terminfo:", 0);
     rl_getc_function = next_key;
@@ -69,7 +94,7 @@ std::optional<std::string> read_line(std::string const& prompt)
 
 #else
 
-std::optional<std::string> read_line(std::string const& prompt)
+std::optional<std::string> read_line(std::string const& prompt, Completer const& /*completer*/)
 {
     fmt::print("{}", prompt);
     std::fflush(stdout);
@@ -85,11 +110,11 @@ std::optional<std::string> read_line(std::string const& prompt)
 
 }  // namespace
 
-std::optional<std::string> typed_line(std::string const& prompt)
+std::optional<std::string> typed_line(std::string const& prompt, Completer const& completer)
 {
     for (;;) {
         forget_interrupt();
-        std::optional<std::string> line = read_line(prompt);
+        std::optional<std::string> line = read_line(prompt, completer);
         if (!interrupted_flag())
             return line;
         fmt::print("\n");

@@ -15,8 +15,6 @@
 
 namespace odradek::cli {
 
-namespace {
-
 std::optional<std::uint64_t> whole_number(std::string_view text)
 {
     int base = 10;
@@ -30,8 +28,6 @@ std::optional<std::uint64_t> whole_number(std::string_view text)
         return std::nullopt;
     return value;
 }
-
-}  // namespace
 
 std::string_view choose(std::string_view option, std::string_view value,
                         std::vector<std::string_view> const& words)

@@ -42,6 +42,7 @@ std::string seed_list(std::vector<std::uint64_t> const& seeds);
 // "9.5s".
 sim::Instant read_time(std::string_view option, std::string_view value);
 
+std::optional<std::uint64_t> whole_number(std::string_view text);
 // At least 1.
 unsigned read_count(std::string_view option, std::string_view value);
 // Of --jobs; one for each core when it is not given.

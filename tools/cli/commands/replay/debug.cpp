@@ -37,7 +37,8 @@ void converse(DebugSession& session)
     fmt::print("Type `help` to list the commands. An empty line repeats the last command.\n");
     std::string last;
     while (!session.ended()) {
-        std::optional<std::string> const line = typed_line("(odradek) ");
+        std::optional<std::string> const line = typed_line(
+            "(odradek) ", [&](std::string const& before) { return session.completions(before); });
         if (!line) {
             fmt::print("\n");
             return;
@@ -99,6 +100,7 @@ static ExitCode debug(DebugArguments const& arguments)
             throw usage_error("--json-lines takes no run and no other option",
                               "each request on stdin names its scenario");
         exit_when_output_closes();
+        std::ios::sync_with_stdio(false);  // Otherwise each byte of a request is a locked call.
         serve_json_lines(std::cin, std::cout);
         return ExitCode::held;
     }

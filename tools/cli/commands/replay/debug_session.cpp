@@ -1,7 +1,6 @@
 #include "tools/cli/commands/replay/debug_session.h"
 
 #include <algorithm>
-#include <charconv>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
@@ -11,6 +10,8 @@
 #include <fmt/format.h>
 
 #include "model/base/text/spelling.h"
+#include "model/cluster/findings/finding_list.h"
+#include "model/scenario/conditions/event_table.h"
 #include "tools/cli/commands/replay/narrow_text.h"
 #include "tools/cli/commands/replay/views.h"
 #include "tools/cli/host/signals.h"
@@ -32,11 +33,9 @@ std::uint64_t count_or(std::string const& text, std::uint64_t otherwise)
 {
     if (text.empty())
         return otherwise;
-    std::uint64_t count = 0;
-    auto const [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
-    if (error != std::errc{} || end != text.data() + text.size())
-        throw usage_error(fmt::format("\"{}\" is not a number", text));
-    return count;
+    if (std::optional<std::uint64_t> const count = whole_number(text))
+        return *count;
+    throw usage_error(fmt::format("\"{}\" is not a number", text));
 }
 
 // Of Linux; elsewhere nobody can tell, and a signal does no harm to a debugger.
@@ -50,13 +49,26 @@ bool is_traced()
     return !std::filesystem::exists("/proc/self/status");
 }
 
-std::uint64_t violations_in(kafka::Cluster const& cluster)
-{
-    std::uint64_t count = 0;
-    for (kafka::check::Violation const& violation : cluster.violations())
-        count += violation.count;
-    return count;
-}
+struct DebugView {
+    std::string_view what;
+    std::string (*all)(kafka::Cluster&);
+    std::string (*one)(kafka::Cluster&, std::string const&);
+};
+
+constexpr DebugView debug_views[] = {
+    {"node", view_of_cluster, view_of_node},
+    {"partition", view_of_partitions, view_of_partition},
+    {"segment", view_of_segments, view_of_segments},
+    {"group", view_of_groups, view_of_group},
+    {"quorum", view_of_quorum, nullptr},
+    {"transaction", [](kafka::Cluster& it) { return view_of_transactions(it, {}); },
+     view_of_transactions},
+    {"clients", view_of_clients, view_of_node},
+    {"disks", view_of_disks, nullptr},
+    {"violations", view_of_violations, nullptr},
+    {"records", view_of_partitions, view_of_records},
+    {"messages", [](kafka::Cluster& it) { return view_of_messages(it, {}); }, view_of_messages},
+};
 
 }  // namespace
 
@@ -77,7 +89,8 @@ std::vector<DebugSession::Command> const& DebugSession::commands()
          "(default: the current node)",
          &DebugSession::next},
         {"event", "[N]", "advance one event, traced or not", &DebugSession::event},
-        {"run", "", "continue to the next violation, or to the end", &DebugSession::run},
+        {"run", "", "continue to the event that decides the next violation, or to the end",
+         &DebugSession::run},
         {"run", "TIME", "go forward or back to a time such as 20s", &DebugSession::run},
         {"run", "#N", "go forward or back to event N", &DebugSession::run},
         {"run", "CONDITION",
@@ -85,6 +98,9 @@ std::vector<DebugSession::Command> const& DebugSession::commands()
          "{\"metric\":...}",
          &DebugSession::run},
         {"back", "[N]", "go back to the previous traced event", &DebugSession::back},
+        {"back", "CONDITION",
+         "go back to the last time that it became true, or to the previous traced event of a name",
+         &DebugSession::back},
         {"why", "[N|#N]", "list up to N causes of the current event, or the causes of event #N",
          &DebugSession::why},
         {"show", "", "show an overview of all processes", &DebugSession::show},
@@ -92,9 +108,18 @@ std::vector<DebugSession::Command> const& DebugSession::commands()
          "show one of: node, partition, segments, group, quorum, transaction, clients, disks, "
          "violations",
          &DebugSession::show},
+        {"show", "records PARTITION [BROKER] [OFFSET]",
+         "list a replica's records (default: the last ones of the leader)", &DebugSession::show},
+        {"show", "messages [NODE]", "list the messages in flight", &DebugSession::show},
+        {"show", "faults", "list the past, active and coming faults, with numbers",
+         &DebugSession::show},
         {"show", "event", "show the complete trace of the current event", &DebugSession::show},
         {"do", "STEP", "inject a step now, such as {\"do\":\"crash\",\"target\":\"broker:2\"}",
          &DebugSession::add_step},
+        {"skip", "N", "repeat the run without fault N", &DebugSession::skip},
+        {"move", "N TIME", "repeat the run with fault N at another time", &DebugSession::move},
+        {"undo", "", "revert the last do, skip or move", &DebugSession::undo},
+        {"save", "FILE", "write the changed run as a scenario", &DebugSession::save},
         {"gdb", "[#N]", "break into the debugger before event N, or print how to start one",
          &DebugSession::gdb},
         {"help", "", "show this list", &DebugSession::help},
@@ -108,23 +133,55 @@ DebugSession::DebugSession(NamedRun const& run, sim::Telling telling)
 {
 }
 
+std::pair<std::string, std::string> DebugSession::first_word_and_rest(std::string const& line)
+{
+    constexpr char const* blank = " \t\r";
+    std::size_t const begin = std::min(line.find_first_not_of(blank), line.size());
+    std::size_t const end = std::min(line.find_first_of(blank, begin), line.size());
+    std::size_t const rest = line.find_first_not_of(blank, end);
+    return {line.substr(begin, end - begin),
+            rest == std::string::npos ? ""
+                                      : line.substr(rest, line.find_last_not_of(blank) + 1 - rest)};
+}
+
+sim::Instant DebugSession::printed_time(std::string_view command, std::string text)
+{
+    std::erase(text, ' ');
+    return read_time(command, text);
+}
+
+std::vector<std::string> DebugSession::completions(std::string const& before)
+{
+    auto const [command, rest] = first_word_and_rest(before);
+    std::vector<std::string> words;
+    if (command.empty()) {
+        for (Command const& known : commands())
+            words.emplace_back(known.name);
+        return words;
+    }
+    words = names_so_far(walk_.cluster());
+    if (command == "show" && rest.empty()) {
+        words.insert(words.end(), {"event", "faults"});
+        for (DebugView const& view : debug_views)
+            words.emplace_back(view.what);
+    }
+    if (command == "run" || command == "back")
+        for (kafka::Word const& event : kafka::known_events())
+            words.emplace_back(event.name);
+    return words;
+}
+
 std::string DebugSession::perform(std::string const& line)
 {
-    std::size_t const begin = line.find_first_not_of(" \t\r");
-    if (begin == std::string::npos)
+    auto const [name, arguments] = first_word_and_rest(line);
+    if (name.empty())
         return {};
-    std::size_t const end = std::min(line.find_first_of(" \t\r", begin), line.size());
-    std::string const name = line.substr(begin, end - begin);
-    std::size_t const rest = line.find_first_not_of(" \t\r", end);
-    std::string const arguments =
-        rest == std::string::npos ? std::string{}
-                                  : line.substr(rest, line.find_last_not_of(" \t\r") + 1 - rest);
     std::vector<std::string_view> names;
     for (Command const& command : commands()) {
         if (command.name.starts_with(name)) {
             std::string text = (this->*command.perform)(arguments);
             // It says what to type, in one line.
-            return command.name == "gdb" ? text : in_narrow_lines(text);
+            return command.name == "gdb" || command.name == "save" ? text : in_narrow_lines(text);
         }
         names.push_back(command.name);
     }
@@ -147,9 +204,16 @@ std::string DebugSession::what_happened()
     if (walk_.over()) {
         RunRecord record;
         conclude(cluster, {}, record);
+        std::string doubts;
+        kafka::Findings const* const findings = &record.result.findings;
+        for (kafka::Finding const& doubt : kafka::never_reached({&findings, 1}))
+            doubts += doubt.what + "\n";
+        if (!doubts.empty() &&
+            (record.outcome == Outcome::held || record.outcome == Outcome::expected))
+            record.outcome = Outcome::inconclusive;
         return fmt::format("the run ended at {}: {}\n", sim::to_string(cluster.now()),
                            record.outcome == Outcome::held ? "ok" : to_string(record.outcome)) +
-               view_of_violations(cluster);
+               doubts + view_of_violations(cluster);
     }
     if (walk_.place() == 0)
         return "before the first event\n";
@@ -216,22 +280,38 @@ void DebugSession::go_to_event(std::uint64_t number)
     throw usage_error(fmt::format("this run has no event {}", number));
 }
 
+// Some violations are detected only at the end, so the end says where to stop: at the last event
+// of a violation's proof.
+std::string DebugSession::run_to_violation()
+{
+    std::vector<kafka::check::Violation> const& all = ending().violations();
+    auto const has_happened = [&](std::uint64_t event) {
+        std::optional<std::uint64_t> const place = walk_.place_of(event);
+        return event == 0 || (place && *place <= walk_.place());
+    };
+    std::string decided;
+    go_on([&] {
+        for (kafka::check::Violation const& violation : all)
+            if (std::ranges::contains(violation.events, walk_.last_event()) &&
+                std::ranges::all_of(violation.events, has_happened))
+                decided += violation_text(violation);
+        return !decided.empty();
+    });
+    if (decided.empty())
+        return what_happened();
+    return "stopped at an invariant violation\n" + what_happened() + decided;
+}
+
 std::string DebugSession::run(std::string const& rest)
 {
-    if (rest.empty()) {
-        std::uint64_t const before = violations_in(walk_.cluster());
-        go_on([&] { return violations_in(walk_.cluster()) != before; });
-        if (walk_.over() || violations_in(walk_.cluster()) == before)
-            return what_happened();
-        return "stopped at an invariant violation\n" + what_happened() +
-               view_of_violations(walk_.cluster());
-    }
+    if (rest.empty())
+        return run_to_violation();
     if (rest.starts_with('#')) {
         go_to_event(read_event("run", rest));
         return what_happened();
     }
     if (rest.front() >= '0' && rest.front() <= '9') {
-        walk_.go_to(read_time("run", rest));
+        walk_.go_to(printed_time("run", rest));
         std::string const last = what_happened();
         return walk_.over() ? last
                             : fmt::format("{}; last event:\n{}",
@@ -247,8 +327,39 @@ std::string DebugSession::run(std::string const& rest)
            rest + "\n" + what_happened();
 }
 
+std::string DebugSession::back_to(std::string const& wanted)
+{
+    bool is_named = false;
+    auto const test_of_name = [&](kafka::Cluster& cluster) -> Walk::Test {
+        cluster.listen(
+            [&](sim::StoryEvent const& event) {
+                is_named = is_named || !part_about(event, wanted).notes.empty();
+            },
+            walk_.telling());
+        return [&] { return std::exchange(is_named, false); };
+    };
+    auto const test_of_condition = [&](kafka::Cluster& cluster) -> Walk::Test {
+        conditions_.push_back(read_condition(walk_.scenario(), wanted, "back"));
+        return [&cluster, number = cluster.watch(*conditions_.back()),
+                before = std::uint64_t{0}]() mutable {
+            return std::exchange(before, cluster.seen(number)) != cluster.seen(number);
+        };
+    };
+    std::uint64_t const place = std::ranges::contains(names_so_far(walk_.cluster()), wanted)
+                                    ? walk_.last_place_where(test_of_name)
+                                    : walk_.last_place_where(test_of_condition);
+    if (interrupted_flag())
+        return {};
+    if (place == 0)
+        return fmt::format("not found before this event: {}\n", wanted);
+    walk_.go_to(place);
+    return what_happened();
+}
+
 std::string DebugSession::back(std::string const& rest)
 {
+    if (rest.find_first_not_of("0123456789") != std::string::npos)
+        return back_to(rest);
     std::uint64_t place = walk_.place();
     for (std::uint64_t i = count_or(rest, 1); i != 0 && place != 0; --i)
         place = walk_.last_told_before(place);
@@ -271,9 +382,7 @@ std::string DebugSession::why(std::string const& rest)
 
 std::string DebugSession::show(std::string const& rest)
 {
-    std::size_t const space = std::min(rest.find(' '), rest.size());
-    std::string const what = rest.substr(0, space);
-    std::string const name = rest.substr(std::min(rest.size(), space + 1));
+    auto const [what, name] = first_word_and_rest(rest);
     kafka::Cluster& cluster = walk_.cluster();
     if (what.empty())
         return view_of_cluster(cluster);
@@ -283,25 +392,10 @@ std::string DebugSession::show(std::string const& rest)
             text += numbered_lines(each, each.notes.size());
         return text;
     }
-    struct View {
-        std::string_view what;
-        std::string (*all)(kafka::Cluster&);
-        std::string (*one)(kafka::Cluster&, std::string const&);
-    };
-    static constexpr View views[] = {
-        {"node", view_of_cluster, view_of_node},
-        {"partition", view_of_partitions, view_of_partition},
-        {"segment", view_of_segments, view_of_segments},
-        {"group", view_of_groups, view_of_group},
-        {"quorum", view_of_quorum, nullptr},
-        {"transaction", [](kafka::Cluster& it) { return view_of_transactions(it, {}); },
-         view_of_transactions},
-        {"clients", view_of_clients, view_of_node},
-        {"disks", view_of_disks, nullptr},
-        {"violations", view_of_violations, nullptr},
-    };
-    std::vector<std::string_view> names;
-    for (View const& view : views) {
+    if (what == "faults" || what == "fault")
+        return faults().text(cluster.now());
+    std::vector<std::string_view> names{"faults"};
+    for (DebugView const& view : debug_views) {
         names.push_back(view.what);
         // "partitions" is as good as "partition", and so is "p".
         if (!view.what.starts_with(what) && what != std::string{view.what} + "s")
@@ -326,18 +420,6 @@ std::string DebugSession::show(std::string const& rest)
                       meant.empty()
                           ? fmt::format("choose {}, or a name such as broker-1 or orders-0", kinds)
                           : meant);
-}
-
-std::string DebugSession::add_step(std::string const& rest)
-{
-    if (walk_.scenario().external)
-        refuse_change_of_served_run("`do`");
-    if (rest.empty())
-        throw usage_error("do needs a step", R"(such as {"do":"crash","target":"broker:2"})");
-    walk_.add_steps(with_more_steps(walk_.scenario(), rest, walk_.cluster().now(), "do"));
-    return fmt::format(
-        "step added at {}; it also applies if you go back and pass this time again\n",
-        sim::to_string(walk_.cluster().now()));
 }
 
 std::string DebugSession::gdb_command(std::uint64_t event) const

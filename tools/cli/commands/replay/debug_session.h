@@ -7,8 +7,10 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
+#include "tools/cli/commands/replay/applied_faults.h"
 #include "tools/cli/commands/replay/walk.h"
 #include "tools/cli/runner/loading/named_run.h"
 
@@ -20,6 +22,8 @@ public:
 
     // What a command has to say. UserError for one that cannot be understood or carried out.
     std::string perform(std::string const& line);
+    // The words that can follow this beginning of a line.
+    std::vector<std::string> completions(std::string const& before);
     bool ended() const { return ended_; }
     // Goes to just before an event, stops the debugger that is attached, and handles the event.
     // Without a debugger: says how to start one.
@@ -27,6 +31,13 @@ public:
 
 private:
     struct Command;
+    // What `undo` returns to.
+    struct Edit {
+        Walk::Branch before;
+        std::uint64_t place{0};
+        sim::Instant time;
+        std::string command;
+    };
     static std::vector<Command> const& commands();
 
     std::string help(std::string const& rest);
@@ -37,10 +48,24 @@ private:
     std::string back(std::string const& rest);
     std::string why(std::string const& rest);
     std::string show(std::string const& rest);
-    std::string add_step(std::string const& rest);
     std::string gdb(std::string const& rest);
     std::string quit(std::string const& rest);
 
+    // -- debug_branches.cpp
+    std::string add_step(std::string const& rest);
+    std::string skip(std::string const& rest);
+    std::string move(std::string const& rest);
+    std::string undo(std::string const& rest);
+    std::string save(std::string const& rest);
+    std::string switch_to(kafka::Scenario const& changed, std::string command);
+    void require_own_clients(std::string_view command) const;
+    kafka::Cluster const& ending();
+    AppliedFaults faults();
+
+    static std::pair<std::string, std::string> first_word_and_rest(std::string const& line);
+    static sim::Instant printed_time(std::string_view command, std::string text);  // "1.5 s" too.
+    std::string run_to_violation();
+    std::string back_to(std::string const& wanted);
     // On until `enough` says so after an event, or the run is over.
     void go_on(std::function<bool()> const& enough);
     void go_to_event(std::uint64_t number);
@@ -51,6 +76,7 @@ private:
     std::string settings_;  // What was said over the run's name.
     Walk walk_;
     std::vector<std::shared_ptr<kafka::Condition const>> conditions_;
+    std::vector<Edit> edits_;
     bool ended_{false};
 };
 

@@ -1,5 +1,7 @@
 sources += files(
+  'applied_faults.cpp',
   'debug.cpp',
+  'debug_branches.cpp',
   'debug_session.cpp',
   'diff.cpp',
   'narrow_text.cpp',

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <numeric>
+#include <span>
+#include <sstream>
 #include <vector>
 
 #include <fmt/format.h>
@@ -12,9 +14,11 @@
 #include "model/cluster/situation.h"
 #include "sim/engine/clock.h"
 #include "tools/cli/commands/replay/narrow_text.h"
+#include "tools/cli/host/user_error.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/paragraph.h"
 #include "tools/cli/output/table.h"
+#include "tools/cli/output/values.h"
 #include "tools/library/view_source.h"
 
 namespace odradek::cli {
@@ -151,6 +155,8 @@ std::string view_of_node(Cluster& cluster, std::string const& name)
         std::string const does = kafka::view::activity(cluster, node);
         if (!does.empty())
             text += "  " + does + "\n";
+        for (std::string const& line : kafka::view::pending_work(cluster, node))
+            text += "  " + line + "\n";
         if (kafka::MetadataImage const* const image = server.image)
             text += fmt::format("  metadata up to offset {}\n", image->end_offset().value);
         if (auto const& broker = server.broker)
@@ -378,16 +384,97 @@ std::string view_of_disks(Cluster& cluster)
     return aligned(rows);
 }
 
+std::string view_of_records(Cluster& cluster, std::string const& which)
+{
+    constexpr std::size_t most = 20;
+    std::istringstream words(which);
+    std::string name;
+    words >> name;
+    std::vector<View::Partition> const partitions = all_partitions(cluster);
+    auto const partition = std::ranges::find(partitions, name, &View::Partition::name);
+    if (partition == partitions.end())
+        return {};
+    std::optional<int> broker = partition->leader;
+    std::optional<std::uint64_t> from;
+    for (std::string word; words >> word;) {
+        auto const named = std::ranges::find(partition->replicas, word,
+                                             [&](int id) { return broker_text(cluster, id); });
+        if (named != partition->replicas.end())
+            broker = *named;
+        else if (!(from = whole_number(word)))
+            throw usage_error(
+                fmt::format("\"{}\" is neither a replica of {} nor an offset", word, name),
+                fmt::format("`show {}` lists the replicas", name));
+    }
+    if (!broker)
+        throw usage_error(name + " has no leader", "add a broker's name");
+    ViewSource const source{cluster};
+    std::vector<View::Replica> const replicas =
+        View{source}.replicas(partition->topic, partition->index);
+    auto const replica = std::ranges::find(replicas, *broker, &View::Replica::broker);
+    if (replica == replicas.end() || !replica->running)
+        return fmt::format("{} has no running replica of {}\n", broker_text(cluster, *broker),
+                           name);
+    std::vector<View::Record> records;
+    try {
+        records = View{source}.log(
+            partition->topic, partition->index, broker,
+            static_cast<std::int64_t>(std::min<std::uint64_t>(from.value_or(0), INT64_MAX)));
+    } catch (SimulationError const& error) {
+        throw usage_error(error.what());
+    }
+    std::size_t const omitted = records.size() - std::min(records.size(), most);
+    std::vector<std::vector<std::string>> rows{{"", "record", "epoch", "key", "transaction"}};
+    for (View::Record const& record :
+         std::span{records}.subspan(from ? 0 : omitted, records.size() - omitted))
+        rows.push_back({std::to_string(record.offset), record.id,
+                        std::to_string(record.leader_epoch),
+                        record.key ? fmt::format("{:?}", *record.key) : "",
+                        record.transaction == "none" ? "" : record.transaction});
+    return fmt::format("{} on {}, high watermark {}\n", name, broker_text(cluster, *broker),
+                       offset_text(replica->high_watermark)) +
+           (records.empty() ? "  no records\n" : aligned(rows)) +
+           (omitted == 0 ? ""
+                         : fmt::format("  {} not shown; add an offset to see others\n",
+                                       counted(omitted, from ? "later record" : "earlier record")));
+}
+
+std::string view_of_messages(Cluster& cluster, std::string const& node)
+{
+    bool is_known = node.empty();
+    for_each_node(cluster, [&](NodeId id) { is_known = is_known || cluster.name(id) == node; });
+    if (!is_known)
+        return {};
+    std::string text;
+    for (auto const& [transit, name] : kafka::view::messages_in_flight(cluster)) {
+        if (!node.empty() && cluster.name(transit.from) != node && cluster.name(transit.to) != node)
+            continue;
+        std::string const state = transit.is_unread ? "waits behind an earlier request"
+                                  : transit.is_obstructed || transit.arrival < cluster.now()
+                                      ? "is blocked or held"
+                                      : "is due at " + sim::to_string(transit.arrival);
+        text +=
+            fmt::format("  {} from {} to {}, sent at {}, {}\n", name, cluster.name(transit.from),
+                        cluster.name(transit.to), sim::to_string(transit.sent), state);
+    }
+    return text.empty() ? "no message is in flight, apart from idle fetches\n" : text;
+}
+
+std::string violation_text(kafka::check::Violation const& violation)
+{
+    std::string text = fmt::format("{}{}, detected at {}\n    {}\n", violation.name,
+                                   extent_text(violation.count, violation.unit),
+                                   sim::to_string(violation.time), violation.what);
+    for (std::string const& fact : violation.because)
+        text += fmt::format("      {}\n", fact);
+    return text;
+}
+
 std::string view_of_violations(Cluster& cluster)
 {
     std::string text;
-    for (kafka::check::Violation const& violation : cluster.violations()) {
-        text += fmt::format("{}{}, detected at {}\n    {}\n", violation.name,
-                            extent_text(violation.count, violation.unit),
-                            sim::to_string(violation.time), violation.what);
-        for (std::string const& fact : violation.because)
-            text += fmt::format("      {}\n", fact);
-    }
+    for (kafka::check::Violation const& violation : cluster.violations())
+        text += violation_text(violation);
     return text.empty() ? "no invariant has been violated so far\n" : text;
 }
 

@@ -23,6 +23,11 @@ std::string view_of_quorum(kafka::Cluster& cluster);
 std::string view_of_transactions(kafka::Cluster& cluster, std::string const& id);
 std::string view_of_clients(kafka::Cluster& cluster);
 std::string view_of_disks(kafka::Cluster& cluster);
+// `which` is a partition, optionally followed by a broker and a first offset.
+std::string view_of_records(kafka::Cluster& cluster, std::string const& which);
+// Those from or to a node; empty: all.
+std::string view_of_messages(kafka::Cluster& cluster, std::string const& node);
+std::string violation_text(kafka::check::Violation const& violation);
 std::string view_of_violations(kafka::Cluster& cluster);
 
 }  // namespace odradek::cli

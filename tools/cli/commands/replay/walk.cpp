@@ -1,6 +1,7 @@
 #include "tools/cli/commands/replay/walk.h"
 
 #include <algorithm>
+#include <exception>
 #include <utility>
 
 #include "tools/cli/host/signals.h"
@@ -26,15 +27,62 @@ std::uint64_t least_spacing(kafka::Cluster const& cluster)
 
 Walk::Walk(std::shared_ptr<kafka::Scenario const> scenario, std::uint64_t seed,
            sim::Telling telling)
-    : scenario_(std::move(scenario)), telling_(telling)
+    : seed_(seed), telling_(telling)
 {
-    copies_[0] = {std::make_unique<kafka::Cluster>(scenario_, seed), 0};
+    follow({std::move(scenario)});
+}
+
+void Walk::follow(Branch branch)
+{
+    branch_ = std::move(branch);
+    journal_ = {};
+    told_at_ = {false};
+    ending_.reset();
+    copies_.clear();
+    copies_[0] = {std::make_unique<kafka::Cluster>(branch_.scenario, seed_), 0};
     take(copy_of(copies_[0]));
+}
+
+kafka::Cluster const* Walk::ending()
+{
+    if (ending_)
+        return ending_->cluster.get();
+    World world = copy_of(now_);
+    try {
+        do {
+            if (interrupted_flag())
+                return nullptr;
+            add_what_is_due(world);
+        } while (world.cluster->step());
+    } catch (std::exception const&) {  // NOLINT(bugprone-empty-catch): stepping there reports it.
+    }
+    return ending_.emplace(std::move(world)).cluster.get();
+}
+
+std::uint64_t Walk::last_place_where(std::function<Test(kafka::Cluster&)> const& test_of) const
+{
+    World world = copy_of(copies_.at(0));
+    Test const passes = test_of(*world.cluster);
+    std::uint64_t found = 0;
+    for (bool goes_on = true; goes_on && !interrupted_flag();) {
+        add_what_is_due(world);
+        goes_on = world.cluster->step();
+        if (world.cluster->events_handled() >= place() + (over() ? 1 : 0))
+            break;
+        if (passes())
+            found = world.cluster->events_handled();
+    }
+    return found;
 }
 
 kafka::Scenario const& Walk::scenario() const
 {
-    return now_.additions == 0 ? *scenario_ : *additions_[now_.additions - 1].longer;
+    return now_.additions == 0 ? *branch_.scenario : *branch_.additions[now_.additions - 1].longer;
+}
+
+kafka::Scenario const& Walk::whole_scenario() const
+{
+    return branch_.additions.empty() ? *branch_.scenario : *branch_.additions.back().longer;
 }
 
 Walk::World Walk::copy_of(World const& world) const
@@ -49,11 +97,12 @@ void Walk::take(World world)
     hearing_.attach(*now_.cluster, telling_);
 }
 
-void Walk::add_what_is_due(World& world)
+void Walk::add_what_is_due(World& world) const
 {
     std::uint64_t const place = world.cluster->events_handled();
-    while (world.additions < additions_.size() && additions_[world.additions].place == place) {
-        Addition const& addition = additions_[world.additions++];
+    while (world.additions < branch_.additions.size() &&
+           branch_.additions[world.additions].place == place) {
+        Addition const& addition = branch_.additions[world.additions++];
         if (world.cluster->now() < addition.time)
             world.cluster->run_until(addition.time);
         world.cluster->lengthen_timeline(addition.longer);
@@ -153,13 +202,17 @@ void Walk::go_to(sim::Instant time)
     }
     if (place() == 0)
         step();
-    step_until(*now_.cluster, time, [this] { return !interrupted_flag() && step(); });
+    // A printed time lacks the nanoseconds.
+    constexpr std::int64_t microsecond = 1'000;
+    sim::Instant const last =
+        time + sim::Duration{time.ns % microsecond == 0 ? microsecond - 1 : 0};
+    step_until(*now_.cluster, last, [this] { return !interrupted_flag() && step(); });
     if (hearing_.told().empty() && told_at_[place()]) {  // Nobody listened: it is a copy's.
         std::uint64_t const here = place();
         take_nearest(here);
         go_to(here);
     }
-    if (!over() && !interrupted_flag())
+    if (!over() && !interrupted_flag() && now_.cluster->now() <= time)
         now_.cluster->run_until(time);
 }
 
@@ -181,8 +234,8 @@ Walk::Reasons Walk::why(std::uint64_t event, std::size_t count)
     Reasons reasons;
     while (world.cluster->events_handled() < last) {
         add_what_is_due(world);
-        std::uint64_t const next = world.additions < additions_.size()
-                                       ? std::min(last, additions_[world.additions].place)
+        std::uint64_t const next = world.additions < branch_.additions.size()
+                                       ? std::min(last, branch_.additions[world.additions].place)
                                        : last;
         for (sim::StoryEvent& told : tell_events(*world.cluster, chain, next, telling_))
             reasons.events.push_back(std::move(told));
@@ -202,9 +255,10 @@ void Walk::add_steps(std::shared_ptr<kafka::Scenario const> longer)
     // What was to come, and what had been added to it, comes otherwise now.
     copies_.erase(copies_.upper_bound(here), copies_.end());
     journal_.forget_after(here);
+    ending_.reset();
     told_at_.resize(std::min<std::size_t>(told_at_.size(), here + 1));
-    additions_.resize(now_.additions);
-    additions_.push_back({here, now_.cluster->now(), std::move(longer)});
+    branch_.additions.resize(now_.additions);
+    branch_.additions.push_back({here, now_.cluster->now(), std::move(longer)});
     add_what_is_due(now_);
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -17,6 +18,17 @@ namespace odradek::cli {
 // A place in a run is how many events have been handled: 0 is before the first.
 class Walk {
 public:
+    struct Addition {
+        std::uint64_t place;
+        sim::Instant time;
+        std::shared_ptr<kafka::Scenario const> longer;
+    };
+    // With the seed, it determines the run.
+    struct Branch {
+        std::shared_ptr<kafka::Scenario const> scenario;
+        std::vector<Addition> additions{};
+    };
+
     Walk(std::shared_ptr<kafka::Scenario const> scenario, std::uint64_t seed,
          sim::Telling telling = sim::Telling::decisions);
     Walk(Walk const&) = delete;
@@ -25,6 +37,7 @@ public:
     kafka::Cluster& cluster() { return *now_.cluster; }
     // The scenario, with what was added to its timeline.
     kafka::Scenario const& scenario() const;
+    kafka::Scenario const& whole_scenario() const;  // Also with those that come later.
     std::uint64_t place() const { return now_.cluster->events_handled(); }
     bool over() const { return now_.cluster->over(); }
     // The number of the event handled last; 0 before the first.
@@ -57,16 +70,21 @@ public:
     // More steps from here on (tools/cli/runner/loading/more_steps.h). Who goes back before this
     // place and forwards again sees them too.
     void add_steps(std::shared_ptr<kafka::Scenario const> longer);
+    Branch const& branch() const { return branch_; }
+    void follow(Branch branch);  // Starts again, before its first event.
+
+    // The cluster at the end of this branch, or at an internal error. Null after an interrupt.
+    kafka::Cluster const* ending();
+    // The last earlier place whose event passes a test; 0 if there is none. The run is repeated on
+    // another cluster, for which `test_of` makes the test.
+    using Test = std::function<bool()>;
+    std::uint64_t last_place_where(std::function<Test(kafka::Cluster&)> const& test_of) const;
+    sim::Telling telling() const { return telling_; }
 
 private:
     struct World {
         std::unique_ptr<kafka::Cluster> cluster;
         std::size_t additions{0};  // How many of them it has.
-    };
-    struct Addition {
-        std::uint64_t place;
-        sim::Instant time;
-        std::shared_ptr<kafka::Scenario const> longer;
     };
 
     World copy_of(World const& world) const;
@@ -76,9 +94,10 @@ private:
     void keep_copy();
     // The next one is due so many events from here, or somewhat later.
     void plan_copy(std::uint64_t events);
-    void add_what_is_due(World& world);
+    void add_what_is_due(World& world) const;
 
-    std::shared_ptr<kafka::Scenario const> scenario_;
+    Branch branch_;
+    std::uint64_t seed_;
     sim::Telling telling_;
     World now_;
     Hearing hearing_;
@@ -87,7 +106,7 @@ private:
     std::vector<bool> told_at_{false};
     std::map<std::uint64_t, World> copies_;  // By place. The first is always there.
     std::uint64_t next_copy_{0};             // Where it is due.
-    std::vector<Addition> additions_;
+    std::optional<World> ending_;
 };
 
 }  // namespace odradek::cli

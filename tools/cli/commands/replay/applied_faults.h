@@ -1,0 +1,39 @@
+// The faults and other steps of a debugged run, and the scenarios that result from editing them.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/cluster/cluster.h"
+
+namespace odradek::cli {
+
+class AppliedFaults {
+public:
+    // `finished` has run to its end, with the steps that `longer` adds to its scenario. Both must
+    // outlive this.
+    AppliedFaults(kafka::Cluster const& finished, kafka::Scenario const& longer);
+
+    // One numbered row for each, with its state at that time.
+    std::string text(sim::Instant now) const;
+    // The whole run, with explicit steps instead of chaos.
+    kafka::Scenario unchanged() const;
+    // The same without the fault of that number, or with it at another time. They throw a UserError
+    // if there is no such fault.
+    kafka::Scenario without(std::size_t number) const;
+    kafka::Scenario moved(std::size_t number, sim::Instant time) const;
+
+private:
+    std::size_t index_of(std::size_t number) const;
+    kafka::Scenario written_out(std::optional<std::size_t> omitted) const;
+    kafka::Scenario with_replacement(std::size_t number, kafka::Step replacement) const;
+
+    kafka::Cluster const& finished_;
+    kafka::Scenario const& scenario_;
+    kafka::Scenario const& longer_;
+    std::vector<std::size_t> listed_;  // Indexes into the cluster's applied steps.
+};
+
+}  // namespace odradek::cli
