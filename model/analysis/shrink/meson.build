@@ -1,5 +1,6 @@
 sources += files(
   'ddmin.cpp',
+  'less_luck.cpp',
   'simpler_cluster.cpp',
   'simpler_few.cpp',
   'simpler_steps.cpp',

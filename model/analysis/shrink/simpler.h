@@ -46,6 +46,11 @@ Simpler with_fewer_clients(Scenario const& scenario);
 // Partitions are placed by Kafka, and steps are about roles: "leader:orders-0" for "broker:2".
 Simpler with_roles(Scenario const& scenario);
 
+// -- less_luck.cpp
+// Not simpler, but likelier to lose a race: slow links are always as slow as their slow messages,
+// and producers send often, with one key.
+Scenario with_less_luck(Scenario scenario);
+
 // -- simpler_words.cpp
 // Without one thing that is said, so that the default counts: a Kafka key, a distribution, a
 // switch. `settles`: how long the end takes may be left out too.

@@ -291,8 +291,13 @@ Simpler with_less_waiting(Scenario const& scenario)
                                       : std::vector{1_s, 5_s, 10_s, sim::Duration{gap.ns / 2}};
         for (sim::Duration const wanted : gaps)
             if (wanted < gap && gap - wanted > 1_s) {
-                all.push_back(scenario);
-                move(all.back(), i, gap - wanted);
+                // The time after the last step can decide which invariant is violated.
+                for (bool const ends_earlier : {true, false}) {
+                    all.push_back(scenario);
+                    move(all.back(), i, gap - wanted);
+                    if (ends_earlier)
+                        all.back().run.duration = scenario.run.duration - (gap - wanted);
+                }
             }
         before = at->at;
     }

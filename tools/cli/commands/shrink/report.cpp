@@ -110,6 +110,13 @@ std::string shrunk_text(Shrunk const& shrunk, Paint const& paint)
                         counted(static_cast<std::size_t>(before.cluster.brokers.count), "broker"),
                         partitions_of(after), counted(partitions_of(before), "partition"),
                         sim::to_string(after.run.duration), sim::to_string(before.run.duration));
+    if (shrunk.rate)
+        text += fmt::format(
+            "it fails with {} of {} other seeds{}\n", shrunk.rate->failed, shrunk.rate->tried,
+            after.run.seeds == 1 ? ""
+                                 : fmt::format(", so the file runs {} seeds", after.run.seeds));
+    else if (shrunk.real_options.empty())
+        text += "the search was stopped, so other seeds may not fail\n";
     if (shrunk.file.empty())
         return text + "\n" + kafka::concise_json(after);
     return text + fmt::format("odradek run {}{}\n", shell_word(shrunk.file), shrunk.real_options);
@@ -135,6 +142,8 @@ std::string shrunk_json(Shrunk const& shrunk)
         {"after", size_of(shrunk.after)},
         {"runs", shrunk.runs},
         {"scenario", nlohmann::ordered_json::parse(kafka::concise_json(shrunk.after))}};
+    if (shrunk.rate)
+        json["otherSeeds"] = {{"failed", shrunk.rate->failed}, {"tried", shrunk.rate->tried}};
     if (shrunk.programs) {
         json["before"]["faults"] = shrunk.before.timeline.size() - shrunk.programs->setup_steps;
         json["after"]["faults"] = shrunk.after.timeline.size() - shrunk.programs->setup_steps;
@@ -163,14 +172,14 @@ TEST_CASE({promise:?})
 {{
     auto const scenario = odradek::Scenario::from_text(R"{tag}({json}){tag}", "{name}.json");
 
-    odradek::Run const run = scenario.run();
-
-    CHECK_MESSAGE(run.held(), run.text());
+    for (odradek::Run const& run : scenario.run(odradek::Seeds{{{first}, {last}}}))
+        REQUIRE_MESSAGE(run.held(), run.text());
 }}
 )cpp",
         fmt::arg("comment", comment), fmt::arg("name", scenario.name),
         fmt::arg("promise", promise_in_words(scenario, shrunk.breach)), fmt::arg("json", json),
-        fmt::arg("tag", delimiter));
+        fmt::arg("tag", delimiter), fmt::arg("first", *scenario.run.seed),
+        fmt::arg("last", *scenario.run.seed + static_cast<std::uint64_t>(scenario.run.seeds) - 1));
 }
 
 }  // namespace odradek::cli

@@ -7,9 +7,10 @@
 #include <string>
 
 #include "model/scenario/scenario.h"
+#include "tools/cli/commands/shrink/shrinking.h"
+#include "tools/cli/commands/shrink/target.h"
 #include "tools/cli/host/exit_code.h"
 #include "tools/cli/output/terminal.h"
-#include "tools/cli/commands/shrink/target.h"
 
 namespace odradek::cli {
 
@@ -21,6 +22,7 @@ struct Shrunk {
     std::string file;       // Where `after` was written; empty: nowhere.
     bool stopped_early{false};  // By the budget or an interrupt.
     std::string real_options{};  // Of a run on real Kafka, which the simulator cannot explain.
+    std::optional<FailureRate> rate{};  // Of `after`; nothing if it was not measured.
 
     struct Programs {
         std::shared_ptr<kafka::Scenario const> recorded;  // Replays `after`.

@@ -4,14 +4,17 @@
 #include <atomic>
 #include <cstdio>
 #include <filesystem>
+#include <map>
 #include <memory>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <utility>
 #include <variant>
 
 #include <fmt/format.h>
 
+#include "model/analysis/explain/chronicle.h"
 #include "model/analysis/shrink/written_out.h"
 #include "model/base/text/spelling.h"
 #include "model/cluster/cluster.h"
@@ -28,6 +31,7 @@
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/report/explanation/question.h"
 #include "tools/cli/runner/loading/exhibits.h"
 #include "tools/cli/runner/loading/named_run.h"
 #include "tools/cli/runner/loading/scenario_name.h"
@@ -188,6 +192,23 @@ Scenario write_out(Beginning const& start, std::optional<ShrinkTarget> const& un
     return kafka::shrink::written_out(cluster, start.run.seed);
 }
 
+// The steps that are closest to the failure in its causal graph.
+std::vector<std::size_t> closest_steps(Failing const& failing)
+{
+    constexpr std::size_t most = 12;  // They make 66 pairs.
+    kafka::explain::Prospect const run{std::make_shared<Scenario const>(failing.scenario),
+                                       *failing.scenario.run.seed, failing.breach.name};
+    kafka::Cluster cluster(run.scenario, run.seed);
+    kafka::explain::Chronicle const chronicle(cluster, question_about(failing.breach, run));
+    auto const distances = chronicle.graph().distances_to(chronicle.effect());
+    std::multimap<std::uint32_t, std::size_t> by_distance;
+    for (auto const& [step, distance] : std::views::zip(chronicle.steps(), distances))
+        if (step.timeline_step && distance)
+            by_distance.emplace(*distance, *step.timeline_step);
+    return by_distance | std::views::values | std::views::take(most) | std::ranges::to<std::set>() |
+           std::ranges::to<std::vector>();
+}
+
 // Steps have names for others to speak of them.
 void drop_unused_ids(Scenario& scenario)
 {
@@ -267,15 +288,22 @@ static ExitCode shrink(ShrinkArguments const& arguments)
     expect_only(failing.scenario, failing.breach);
     Shrunk shrunk;
     shrunk.before = failing.scenario;
+    plan.causal_steps = closest_steps;
     Shrinking shrinking(std::move(failing), plan);
     Failing const& smallest = shrinking.run();
     shrunk.after = smallest.scenario;
     shrunk.breach = smallest.breach;
+    shrunk.rate = shrinking.measure_rate();
     shrunk.runs = shrinking.runs();
     shrunk.stopped_early = shrinking.out_of_time() || interrupted_flag();
     shrunk.file = arguments.output;
     drop_unused_ids(shrunk.after);
     run_to_the_end(shrunk.after, shrunk.breach);
+    // After a fix, the file must not pass because a step has lost its effect.
+    for (kafka::Step& step : shrunk.after.timeline)
+        step.optional = step.optional && shrunk.stopped_early;
+    if (shrunk.rate)
+        shrunk.after.run.seeds = shrunk.rate->seeds_needed();
     give_words(shrunk.after, shrunk.breach, start, shrunk.file);
     if (!shrunk.file.empty())
         shrunk.file = write_output(shrunk.file, kafka::concise_json(shrunk.after));

@@ -1,7 +1,9 @@
 #include "tools/cli/commands/shrink/shrinking.h"
 
 #include <algorithm>
+#include <cmath>
 #include <memory>
+#include <ranges>
 #include <utility>
 
 #include <fmt/format.h>
@@ -43,8 +45,7 @@ bool does_no_more(Scenario const& idea, Scenario const& than)
     });
 }
 
-// Empty unless the cause of the failure is a setting.
-std::string setting_behind(Failing const& failing)
+std::optional<kafka::explain::Cause> cause_behind(Failing const& failing)
 {
     ShrinkTarget const& breach = failing.breach;
     if (breach.is_internal_error())
@@ -54,9 +55,15 @@ std::string setting_behind(Failing const& failing)
          breach.stops_run ? std::optional{breach.time} : std::nullopt},
         {breach.name});
     auto const* const found = kafka::explain::attribution_of(breach, causes);
-    return found != nullptr && found->cause.kind == kafka::explain::Cause::Kind::setting
-               ? found->cause.name
-               : "";
+    return found != nullptr ? std::optional{found->cause} : std::nullopt;
+}
+
+Simpler as_it_is_and_with_less_luck(Scenario const& scenario)
+{
+    Simpler both{scenario};
+    if (Scenario busy = kafka::shrink::with_less_luck(scenario); busy != scenario)
+        both.push_back(std::move(busy));
+    return both;
 }
 
 }  // namespace
@@ -70,6 +77,10 @@ void expect_only(Scenario& scenario, ShrinkTarget& breach)
         std::erase_if(expect.allow, [&](kafka::Allow const& allowed) {
             return allowed.violation == breach.name;
         });
+    // A smaller scenario can leave them nothing to check, and would then never pass.
+    if (expect.all_invariants)
+        std::erase_if(expect.invariants,
+                      [&](std::string const& name) { return name != breach.name; });
     expect.require.clear();
     expect.sometimes.clear();
     kafka::remove_properties(
@@ -86,7 +97,10 @@ Shrinking::Shrinking(Failing start, Plan plan)
 {
     Scenario const& scenario = smallest_.scenario;
     cause_.breach = smallest_.breach;
-    cause_.setting = setting_behind(smallest_);
+    if (auto const cause = cause_behind(smallest_)) {
+        cause_.name = cause->name;
+        cause_.is_setting = cause->kind == kafka::explain::Cause::Kind::setting;
+    }
     for (kafka::Topic const& topic : scenario.topics)
         cause_.replicas[topic.name] = topic.replication_factor;
     if (scenario.timeline.empty())
@@ -137,10 +151,18 @@ std::optional<Failing> Shrinking::fail(Scenario scenario, std::uint64_t seed,
         if (breach.reproduces(cause_.breach)) {
             Failing found{as_said, breach, record.result.events, spot_of(breach, record)};
             found.scenario.run.seed = seed;
-            if (cause_.setting.empty() || setting_behind(found) == cause_.setting)
-                return found;
+            return found;
         }
     return std::nullopt;
+}
+
+// Without a setting to keep, only another known cause shows that it is another failure.
+bool Shrinking::has_the_cause(Failing const& found) const
+{
+    if (cause_.name.empty() || (!cause_.is_setting && !is_reliable_))
+        return true;
+    auto const cause = cause_behind(found);
+    return cause ? cause->name == cause_.name : !cause_.is_setting;
 }
 
 std::optional<Failing> Shrinking::failure_of(Scenario const& idea, std::uint64_t seeds,
@@ -156,19 +178,27 @@ std::optional<Failing> Shrinking::failure_of(Scenario const& idea, std::uint64_t
     Scenario const& scenario = read.variants.front();
     std::uint64_t const first = *idea.run.seed;
     std::uint64_t events = 0;
-    for (std::uint64_t i = 0;
-         i < seeds * patience_ && events < events_per_idea * patience_ && !cancelled; ++i) {
-        std::uint64_t const seed = i == 0 ? first : i < first ? i : i + 1;
-        std::optional<Failing> found = fail(scenario, seed, cancelled, events);
+    auto const try_seed = [&](std::uint64_t i) {
         ++runs;
-        if (!found)
-            continue;
-        if (!cause_.takes_steps)
-            return found;
-        ++runs;
-        if (!fail(kafka::explain::with_only(scenario, {}), seed, cancelled, events) && !cancelled)
-            return found;
+        return fail(scenario, i == 0 ? first : i < first ? i : i + 1, cancelled, events);
+    };
+    auto const is_same_failure = [&](Failing const& found) {
+        runs += cause_.takes_steps ? 1 : 0;
+        return !(cause_.takes_steps && fail(kafka::explain::with_only(scenario, {}),
+                                            *found.scenario.run.seed, cancelled, events)) &&
+               !cancelled && has_the_cause(found);
+    };
+    if (is_reliable_) {
+        std::optional<Failing> found = try_seed(0);
+        for (std::uint64_t i = 1; found && i < seeds_in_a_row; ++i)
+            if (!try_seed(i))
+                found.reset();
+        return found && is_same_failure(*found) ? found : std::nullopt;
     }
+    for (std::uint64_t i = 0;
+         i < seeds * patience_ && events < events_per_idea * patience_ && !cancelled; ++i)
+        if (std::optional<Failing> found = try_seed(i); found && is_same_failure(*found))
+            return found;
     return std::nullopt;
 }
 
@@ -212,6 +242,24 @@ std::optional<std::size_t> Shrinking::take_first(Simpler const& ideas, std::uint
     return std::nullopt;
 }
 
+bool Shrinking::take_reliable(Simpler const& ideas)
+{
+    bool const was_reliable = std::exchange(is_reliable_, true);
+    bool const is_taken = take_first(ideas).has_value();
+    is_reliable_ = was_reliable || is_taken;
+    return is_taken;
+}
+
+void Shrinking::make_reliable()
+{
+    if (is_reliable_)
+        return;
+    Simpler ideas = as_it_is_and_with_less_luck(smallest_.scenario);
+    for (Scenario const& idea : Simpler{ideas})
+        ideas.append_range(kafka::shrink::with_roles(idea));
+    take_reliable(ideas);
+}
+
 bool Shrinking::take_all(Ways const& ways)
 {
     bool taken = false;
@@ -251,11 +299,47 @@ bool Shrinking::end_sooner()
         .has_value();
 }
 
+Scenario Shrinking::with_causal_steps()
+{
+    Scenario const& scenario = smallest_.scenario;
+    if (!plan_.causal_steps || cause_.breach.is_internal_error())
+        return scenario;
+    // The event numbers of the failure must be those of this scenario.
+    std::atomic<bool> const goes_on{false};
+    std::uint64_t events = 0;
+    std::optional<Failing> const failing = fail(scenario, *scenario.run.seed, goes_on, events);
+    ++runs_;
+    return failing ? kafka::shrink::with_steps(scenario, plan_.causal_steps(*failing)) : scenario;
+}
+
+bool Shrinking::find_few_reliable_steps(Scenario const& origin)
+{
+    Simpler origins = as_it_is_and_with_less_luck(origin);
+    // A race also needs faults that end before any timeout or failover settles it.
+    constexpr sim::Duration brief{1'000'000'000};
+    for (kafka::Step& step : origins.emplace_back(Scenario{origins.back()}).timeline)
+        if (kafka::shrink::length_of(step.action) > brief)
+            step.action.lasts = kafka::DurationSpec::constant(brief);
+    // The failure can also need the topics that its partition's consumers write.
+    std::vector<std::optional<kafka::shrink::Spot>> spots{smallest_.spot};
+    if (smallest_.spot && origin.topics.size() > 1)
+        spots.emplace_back();
+    for (std::size_t const count : {1, 2, 3})
+        for (auto const& [one, spot] : std::views::cartesian_product(origins, spots))
+            if (count < smallest_.scenario.timeline.size() &&
+                take_reliable(kafka::shrink::with_few_steps(one, spot, count, false)))
+                return true;
+    return false;
+}
+
 void Shrinking::find_few_steps()
 {
     for (bool const many_partitions : {false, true})
         for (std::size_t const count : {1, 2, 3}) {
             if (smallest_.scenario.timeline.size() <= count)
+                return;
+            // Each step is tried alone, but there are many pairs.
+            if (count == 2 && !many_partitions && find_few_reliable_steps(with_causal_steps()))
                 return;
             if (take_first(kafka::shrink::with_few_steps(smallest_.scenario, smallest_.spot, count,
                                                          many_partitions),
@@ -279,6 +363,7 @@ Failing const& Shrinking::run()
     leave_out_steps();
     look_at_one_partition();
     for (int round = 0; round < rounds_max; ++round) {
+        make_reliable();
         bool found = take_all(with_fewer_topics);
         found = take_all(with_fewer_servers) || found;
         found = take_all(with_fewer_clients) || found;
@@ -290,6 +375,7 @@ Failing const& Shrinking::run()
         if (!found)
             break;
     }
+    make_reliable();
     bool const settles = smallest_.breach.stops_run;
     Ways const less_said = [&](Scenario const& scenario) {
         return with_less_said(scenario, settles);
@@ -314,6 +400,57 @@ Failing const& Shrinking::run()
         take_first({std::move(with_small_seed)});
     progress_.clear();
     return smallest_;
+}
+
+std::optional<FailureRate> Shrinking::measure_rate()
+{
+    constexpr std::uint64_t first_seed = 1'001;
+    constexpr std::uint64_t fewest_runs = 30;
+    constexpr std::uint64_t most_runs = 600;
+    constexpr std::uint64_t enough_failures = 5;
+    FailureRate rate;
+    std::vector<char> fails(most_runs);
+    std::atomic<bool> stop{out_of_time_};
+    std::atomic<bool> is_cancelled{false};
+    auto const is_enough = [&] {
+        return rate.tried == most_runs ||
+               (rate.tried >= fewest_runs && rate.failed >= enough_failures);
+    };
+    in_order(
+        most_runs, plan_.jobs,
+        [&](std::size_t i) {
+            std::uint64_t events = 0;
+            fails[i] = fail(smallest_.scenario, first_seed + i, is_cancelled, events) ? 1 : 0;
+        },
+        [&](std::size_t i) {
+            if (is_enough() || is_cancelled)
+                return;
+            ++rate.tried;
+            rate.failed += fails[i] != 0 ? 1 : 0;
+            stop = is_enough();
+        },
+        [&] {
+            out_of_time_ =
+                out_of_time_ || (plan_.budget_ms && watch_.milliseconds() > *plan_.budget_ms);
+            if (out_of_time_ || interrupted_flag())
+                stop = is_cancelled = true;
+        },
+        stop);
+    runs_ += rate.tried;
+    return is_enough() ? std::optional{rate} : std::nullopt;
+}
+
+std::int64_t FailureRate::seeds_needed() const
+{
+    constexpr double accepted_risk = 0.001;
+    if (failed == tried)
+        return 1;
+    // About one standard deviation below the measured rate. A rate of zero counts as half a
+    // failure.
+    auto const count = static_cast<double>(failed);
+    auto const runs = static_cast<double>(tried);
+    double const low = std::max(count - std::sqrt(count * (1 - count / runs)), 0.5) / runs;
+    return static_cast<std::int64_t>(std::ceil(std::log(accepted_risk) / std::log1p(-low)));
 }
 
 void Shrinking::show_progress()

@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "model/analysis/shrink/simpler.h"
 #include "model/scenario/scenario.h"
@@ -24,6 +25,14 @@ struct Failing {
     std::optional<kafka::shrink::Spot> spot;  // Where, if it is about a partition.
 };
 
+struct FailureRate {
+    std::uint64_t failed{0};
+    std::uint64_t tried{0};
+
+    // So many seeds miss the failure less than once in 1,000 times.
+    std::int64_t seeds_needed() const;
+};
+
 // Removes all expectations but the violated one, and any permission for that violation.
 void expect_only(kafka::Scenario& scenario, ShrinkTarget& breach);
 
@@ -35,6 +44,8 @@ public:
         bool quiet{false};
         // Replaces run_one(), to check properties in code. It is called on the thread of run().
         std::function<RunRecord(RunRequest const&)> run{};
+        // The steps to try first, in ascending order. Empty: all are tried.
+        std::function<std::vector<std::size_t>(Failing const&)> causal_steps{};
     };
 
     Shrinking(Failing start, Plan plan);
@@ -42,6 +53,9 @@ public:
     // Until nothing more can be left out, the budget is used up, or somebody interrupts. What is
     // found depends on neither jobs nor time, unless the time was up.
     Failing const& run();
+
+    // Runs the result with seeds that the search has not used. Nothing if the time is up.
+    std::optional<FailureRate> measure_rate();
 
     std::uint64_t runs() const { return runs_; }
     bool out_of_time() const { return out_of_time_; }
@@ -55,12 +69,15 @@ private:
     struct Cause {
         ShrinkTarget breach;
         bool takes_steps{false};
-        std::string setting;  // The named cause, if it is a setting.
+        std::string name;  // Of the known cause; empty if there is none.
+        bool is_setting{false};
         std::map<std::string, std::int32_t> replicas;
     };
 
     static constexpr std::uint64_t seeds_each = 6;
     static constexpr std::uint64_t seeds_of_many = 2;  // Where there are hundreds of ideas.
+
+    static constexpr std::uint64_t seeds_in_a_row = 3;  // See is_reliable_.
 
     // The first of these that fails becomes the smallest. Each is given several seeds, the more the
     // sooner it is over: what is left out moves everything else a little.
@@ -73,9 +90,15 @@ private:
     std::optional<Failing> failure_of(kafka::Scenario const& idea, std::uint64_t seeds,
                                       std::atomic<bool> const& cancelled,
                                       std::uint64_t& runs) const;
+    // As take_first(), but only for one that fails reliably.
+    bool take_reliable(kafka::shrink::Simpler const& ideas);
+    void make_reliable();
+    bool has_the_cause(Failing const& found) const;
     // As long as one of them can be taken.
     bool take_all(Ways const& ways);
     bool leave_out_steps();
+    kafka::Scenario with_causal_steps();
+    bool find_few_reliable_steps(kafka::Scenario const& origin);
     void find_few_steps();
     bool end_sooner();
     void show_progress();
@@ -87,6 +110,9 @@ private:
     ProgressLine progress_;
     std::uint64_t runs_{0};
     bool out_of_time_{false};
+    // The smallest scenario fails with each of `seeds_in_a_row` seeds, and so must its successors.
+    // One passing seed then rejects an idea.
+    bool is_reliable_{false};
     std::uint64_t patience_{1};  // So many times as many seeds.
 };
 
