@@ -612,6 +612,7 @@ struct Expect {
     std::vector<Require> require;
     std::vector<Sometimes> sometimes;
     std::vector<Sometimes> never;  // Broken once the condition has become true `min` times.
+    std::vector<std::string> in_code;  // The properties that only a Simulation can check.
     std::vector<MetricBound> metrics;
     std::vector<std::string> final_states;
 

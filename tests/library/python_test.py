@@ -249,8 +249,8 @@ class Simulations(InFolder):
         broken.apply(CRASH)
         self.assertEqual((broken.finish().held, cluster.finish().held), (False, True))
         broken.save("broken.json")
-        with Simulation("broken.json", backend="posix", directory="data", sync=False) as again:
-            self.assertEqual(again.seed, 4)
+        again = Simulation("broken.json", backend="posix", directory="data", sync=False)
+        self.assertEqual((again.seed, again.finish().outcome), (4, "inconclusive"))
         self.assertEqual(again.view.history(), broken.view.history())
         self.assertTrue(Path("data/broker-1").exists())
 
@@ -278,6 +278,36 @@ class Simulations(InFolder):
         with self.assertRaisesRegex(odradek.SimulationError, "stored data"):
             cluster.view.log("orders", 0)
         self.assertEqual(cluster.view.log("orders", 0, offset=10**12), [])
+
+    def test_a_saved_failure_of_a_property_is_no_pass_without_it(self):
+        def saved(holds):
+            cluster = Simulation(SHOP)
+            cluster.always('the "first" second', lambda view: holds or not view.healthy)
+            cluster.finish()
+            cluster.save("saved.json")
+            return Simulation("saved.json")
+
+        self.assertEqual(saved(holds=True).finish().outcome, "held")
+        run = saved(holds=False).finish()
+        self.assertEqual(run.outcome, "inconclusive")
+        self.assertIn("first", run.text)
+        fixed = saved(holds=False)
+        fixed.always('the "first" second', lambda view: bool(view.brokers()))
+        self.assertEqual(fixed.finish().outcome, "held")
+
+    def test_a_counterexample_has_the_steps_that_its_test_decides(self):
+        def pause_in_turn(cluster):
+            cluster.always("two stay", lambda view: sum(
+                broker.state == "paused" for broker in view.brokers()) < 2)
+            cluster.run_for(10)
+            for broker in (1, 2):
+                cluster.apply({"do": "pause", "target": f"broker:{broker}", "for": "5s"})
+                cluster.run_for(2)
+
+        found = odradek.find_counterexample(SHOP, 1, pause_in_turn)
+        times = [step["at"] for step in json.loads(found.scenario)["timeline"]]
+        self.assertEqual([round(float(re.match(r"\d+", at)[0]) / (1e9 if "ns" in at else 1))
+                          for at in times], [10, 12])
 
     def test_a_search_passes_on_the_error_of_its_test(self):
         self.assertIsNone(odradek.find_counterexample(SHOP, 2, lambda cluster: None))

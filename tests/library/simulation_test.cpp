@@ -295,12 +295,12 @@ TEST_CASE("a backend keeps the files, and gives the same run")
     CHECK(mentions(error_of([] { Simulation{shop(), 1, {"tape"}}; }), "tape"));
 }
 
-TEST_CASE("a counterexample keeps only the step that violates the property")
+TEST_CASE("a counterexample has the test's own steps, in a smaller scenario")
 {
     auto const test = [](Simulation& cluster) {
         cluster.always("full", has_full_isr);
         cluster.run_for(5s);
-        cluster.apply(R"({"do": "kill-client", "target": "client:biller"})");
+        cluster.apply(R"({"do": "note", "with": {"text": "decided"}})");
         cluster.run_for(5s);
         if (cluster.seed() >= 3)
             cluster.apply(crash_leader);
@@ -312,12 +312,14 @@ TEST_CASE("a counterexample keeps only the step that violates the property")
     REQUIRE(found);
     CHECK(found->original.seed == 3);
     CHECK(!mentions(found->scenario, "biller"));
+    CHECK(mentions(found->scenario, "decided"));
+    CHECK(Scenario::from_text(found->scenario).run().verdict == Verdict::inconclusive);
     Simulation repeated{Scenario::from_text(found->scenario)};
     repeated.always("full", has_full_isr);
     Run const run = repeated.finish();
-    CHECK(run.digest == found->shrunk.digest);
+    CHECK(run.violations.at(0).at == found->shrunk.violations.at(0).at);
     CHECK(run.violations.at(0).law == "full");
-    CHECK(run.violations.at(0).at > 5s);
+    CHECK(run.violations.at(0).at > 10s);
 }
 
 }  // namespace odradek::tests::simulation_test

@@ -1,11 +1,11 @@
 // Searches seeds for a failure of a test, and shrinks it like `odradek shrink`.
 
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "model/analysis/shrink/written_out.h"
-#include "model/scenario/concise.h"
 #include "tools/cli/commands/shrink/shrinking.h"
 #include "tools/library/simulation_state.h"
 
@@ -38,9 +38,12 @@ cli::RunRecord record_of(TestState const& state)
 struct Rerun {
     std::optional<Run> run;  // Empty if the test threw.
     cli::RunRecord record;
+    std::string saved;               // The scenario with the test's steps.
+    std::set<std::string> violated;  // Even if the test threw.
 };
 
-// A smaller scenario can lack a topic or broker that the test names. It then does not count.
+// A smaller scenario can lack a topic, a broker or the time that the test needs. It then does not
+// count.
 Rerun rerun_test(Test const& test, std::shared_ptr<kafka::Scenario const> const& scenario,
                  std::uint64_t seed, TestState::Mode mode)
 {
@@ -51,53 +54,66 @@ Rerun rerun_test(Test const& test, std::shared_ptr<kafka::Scenario const> const&
     try {
         rerun.run = run_test(test, simulation);
         rerun.record = record_of(state);
+        if (mode == TestState::Mode::last_rerun)
+            rerun.saved = state.saved_text(state.steps().scenario(state.cluster()));
     } catch (std::exception const&) {
         rerun.record.result.events = state.cluster().events_handled();
     }
+    for (kafka::check::Violation const& violation : state.cluster().violations())
+        rerun.violated.insert(violation.name);
     return rerun;
 }
 
-// The scenario that leaves nothing to chance.
-kafka::Scenario explicit_scenario(kafka::Scenario const& scenario)
+// The scenario with its own random faults as steps, but without the steps of the test.
+kafka::Scenario explicit_scenario(kafka::Scenario const& given, kafka::Cluster const& finished)
 {
-    kafka::Cluster cluster(std::make_shared<kafka::Scenario const>(scenario), *scenario.run.seed);
-    cluster.run();
-    return kafka::shrink::written_out(cluster, cluster.seed());
+    std::vector<kafka::Deed> applied = finished.deeds();
+    // As notes, they keep the numbers of the request faults, and are not written out.
+    for (kafka::Deed& action : applied)
+        if (!action.chaos && action.step >= given.timeline.size())
+            action.action.verb = kafka::Verb::note;
+    return kafka::shrink::written_out(given, applied, finished.request_faults(), finished.seed());
 }
 
-Counterexample shrink_failure(Test const& original_test, TestState const& failed,
-                              Run const& original)
+// Each candidate runs the test itself, which decides its own steps anew.
+Counterexample shrink_failure(Test const& test, kafka::Scenario const& given,
+                              TestState const& failed, Run const& original)
 {
-    kafka::Scenario const whole = failed.steps().scenario(failed.cluster());
-    Counterexample found{original, original, kafka::concise_json(whole)};
+    Counterexample found{original, original,
+                         failed.saved_text(failed.steps().scenario(failed.cluster()))};
     cli::RunRecord const record = record_of(failed);
     std::optional<cli::ShrinkTarget> const target =
         cli::choose_target(cli::shrink_targets(record), "", failed.properties().violated_names());
-    // The results of a client's calls decide what its test does next, so that cannot be repeated.
-    bool const drives_clients = !failed.calls().empty();
-    if (!target || target->stops_run ||
-        (drives_clients &&
-         std::ranges::contains(failed.properties().violated_names(), target->name)))
+    if (!target || target->stops_run)
         return found;
-    Test const test = drives_clients ? Test{&Simulation::finish} : original_test;
-    cli::Failing start{explicit_scenario(whole), *target, record.result.events,
+    cli::Failing start{explicit_scenario(given, failed.cluster()), *target, record.result.events,
                        cli::spot_of(*target, record)};
     cli::expect_only(start.scenario, start.breach);
+    // If the failure needs the test's steps, a smaller scenario must not fail by itself.
+    auto const fails_without_steps = [&](auto const& scenario, std::uint64_t seed) {
+        return rerun_test(test, scenario, seed, TestState::Mode::control)
+            .violated.contains(target->name);
+    };
+    bool const needs_steps =
+        !failed.steps().is_unchanged() &&
+        !fails_without_steps(std::make_shared<kafka::Scenario const>(start.scenario),
+                             original.seed);
     auto const run_candidate = [&](cli::RunRequest const& request) {
-        return rerun_test(test, request.scenario, request.seed,
-                          TestState::Mode::rerun_without_causes)
-            .record;
+        Rerun rerun = rerun_test(test, request.scenario, request.seed, TestState::Mode::rerun);
+        if (needs_steps && rerun.violated.contains(target->name) &&
+            fails_without_steps(request.scenario, request.seed))
+            rerun.record.result.findings.clear();
+        return rerun.record;
     };
     cli::Shrinking shrinking(start, {.quiet = true, .run = run_candidate});
     kafka::Scenario smallest = shrinking.run().scenario;
+    smallest.description = fmt::format("Shrunk from seed {} of {}, which violates {}.",
+                                       original.seed, original.scenario, start.breach.name);
     Rerun const last = rerun_test(test, std::make_shared<kafka::Scenario const>(smallest),
-                                  *smallest.run.seed, TestState::Mode::rerun);
+                                  *smallest.run.seed, TestState::Mode::last_rerun);
     for (cli::ShrinkTarget const& finding : cli::shrink_targets(last.record))
-        if (finding.reproduces(start.breach)) {
-            smallest.description = fmt::format("Shrunk from seed {} of {}. {}: {}", original.seed,
-                                               original.scenario, finding.name, finding.what);
-            return {original, *last.run, kafka::concise_json(smallest)};
-        }
+        if (finding.reproduces(start.breach))
+            return {original, *last.run, last.saved};
     return found;
 }
 
@@ -120,8 +136,10 @@ std::optional<Counterexample> find_counterexample(Scenario const& scenario, Seed
                                           seeds.first, seeds.last));
     for (std::uint64_t seed = seeds.first;; ++seed) {
         Simulation simulation{scenario, seed};
+        TestState const& state = LibraryAccess::state(simulation);
+        kafka::Scenario const given = state.cluster().scenario();  // The test can add clients.
         if (Run const run = run_test(test, simulation); !run.held())
-            return shrink_failure(test, LibraryAccess::state(simulation), run);
+            return shrink_failure(test, given, state, run);
         if (seed == seeds.last)
             return std::nullopt;
     }

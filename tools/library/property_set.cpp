@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "model/check/verdicts.h"
+#include "model/cluster/outcome/notices.h"
 
 namespace odradek {
 
@@ -154,6 +155,10 @@ void PropertySet::check_end(ViewSource const& source, kafka::Cluster& cluster)
 
 void PropertySet::report(kafka::Cluster const& cluster, kafka::RunResult& result) const
 {
+    std::erase_if(result.findings, [&](kafka::Finding const& finding) {
+        return finding.is_notice() && finding.name == kafka::property_missing_notice &&
+               std::ranges::contains(entries_, finding.about(), &Entry::name);
+    });
     for (Entry const& entry : entries_) {
         if (!entry.gap.empty())
             result.findings.push_back(kafka::Finding::doubt(

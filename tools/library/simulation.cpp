@@ -149,7 +149,7 @@ Simulation Simulation::copy() const
 void Simulation::save(std::string const& path) const
 {
     AppliedSteps::Verified const saved = state().steps().verified_scenario(seed());
-    write_scenario_file(path, kafka::concise_json(saved.scenario));
+    write_scenario_file(path, state().saved_text(saved.scenario));
     if (!saved.repeats_run)
         throw SimulationError(fmt::format(
             "{} has the seed and the steps, but its run differs from this simulation; use either "

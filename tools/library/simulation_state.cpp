@@ -15,6 +15,7 @@
 #include "model/analysis/explain/deed_words.h"
 #include "model/cluster/findings/finding_list.h"
 #include "model/cluster/outcome/call_notices.h"
+#include "model/scenario/concise.h"
 #include "model/scenario/units.h"
 #include "tools/cli/runner/runs/stepping.h"
 
@@ -81,6 +82,14 @@ Simulation::State::~State()
         std::fprintf(stderr, "odradek: %s\n", message.c_str());
         fail_at_exit();
     }
+}
+
+std::string Simulation::State::saved_text(kafka::Scenario scenario) const
+{
+    for (std::string& name : properties_.violated_names())
+        if (!std::ranges::contains(scenario.expect.in_code, name))
+            scenario.expect.in_code.push_back(std::move(name));
+    return kafka::concise_json(scenario);
 }
 
 std::string Simulation::State::unreported() const
@@ -211,14 +220,14 @@ void Simulation::State::run_for(sim::Duration duration)
     require_running("run_for");
     require_not_negative(duration, "run_for");
     sim::Duration const left = cluster_.heal_time() - (source_.now - lead_);
-    if (duration > left && mode_ == Mode::test)
+    if (duration > left)
         throw SimulationError(fmt::format(
             "run_for: {} from {} would pass run.duration ({}), when all faults end; raise it in "
             "the scenario, or call finish()",
             sim::to_string(duration), sim::to_string(source_.now),
             kafka::duration_text(cluster_.scenario().run.duration)));
     check(state_part::all);  // The test may have changed a variable that a property reads.
-    sim::Instant const target = source_.now - lead_ + std::min(duration, left);
+    sim::Instant const target = source_.now - lead_ + duration;
     lead_ = {};
     advance(std::max(target, source_.now));
     lead_ = std::max(source_.now - target, sim::Duration{});
@@ -247,7 +256,7 @@ sim::Duration Simulation::State::run_until(Property condition, sim::Duration tim
     properties_.remove_condition();
     lead_ = source_.now == start ? lead_ : sim::Duration{};
     require_running("run_until");
-    if (!is_met && mode_ == Mode::test)
+    if (!is_met)
         throw WaitTimeout(fmt::format(
             "run_until: the condition did not become true between {} and {}{} (seed {})",
             sim::to_string(start), sim::to_string(source_.now),
@@ -264,8 +273,6 @@ bool Simulation::State::accepts_steps() const
 sim::Instant Simulation::State::reach_free_time(std::string_view call)
 {
     require_running(call);
-    if (mode_ != Mode::test)
-        throw SimulationError(fmt::format("{}: the scenario already has the test's calls", call));
     check(state_part::all);
     sim::Instant const start = source_.now;
     // Listeners run meanwhile, and can take any time.
@@ -348,12 +355,9 @@ void Simulation::State::add_client(std::string_view call, std::string const& nam
 
 std::vector<std::string> Simulation::State::apply(std::string_view json)
 {
-    if (mode_ != Mode::test) {
-        require_running("apply");
-        check(state_part::all);
-        return {};
-    }
     sim::Instant const time = reach_free_time("apply");
+    if (mode_ == Mode::control)
+        return {};
     std::size_t const applied_before = cluster_.deeds().size();
     try {
         steps_.add(json, time, cluster_);
@@ -403,7 +407,7 @@ Run const& Simulation::State::finish()
         result_.findings.push_back(kafka::Finding::note("step-warning", "", warning));
     kafka::decide_verdict(result_);
     kafka::explain::FailedRun repetition{nullptr, cluster_.seed()};
-    if (mode_ != Mode::rerun_without_causes)
+    if (mode_ == Mode::test || mode_ == Mode::last_rerun)
         repetition.scenario = std::make_shared<kafka::Scenario const>(steps_.scenario(cluster_));
     run_ = public_run(repetition, result_);
     doubt_unreached({&result_.findings, 1}, {&*run_, 1});

@@ -21,8 +21,9 @@ namespace odradek {
 
 class Simulation::State {
 public:
-    // In a rerun, the scenario already has the test's steps, and can be shorter than its waits.
-    enum class Mode : std::uint8_t { test, rerun, rerun_without_causes };
+    // The shrinker's runs need no causes, and can end unfinished. In a control, apply() does
+    // nothing.
+    enum class Mode : std::uint8_t { test, last_rerun, rerun, control };
 
     // `repeat` is the command that repeats the run as long as no step is applied.
     State(std::shared_ptr<kafka::Scenario const> const& scenario, std::uint64_t seed, Mode mode,
@@ -39,6 +40,8 @@ public:
     void require_copyable() const;
     // Describes the violated and unchecked properties that no finish() has reported, or is empty.
     std::string unreported() const;
+    // The JSON of this scenario, which also names the properties that have been violated.
+    std::string saved_text(kafka::Scenario scenario) const;
     void leave_unreported_to_client() { fails_if_unreported_ = false; }
 
     // -- For ClientCalls. `call` is for error messages.

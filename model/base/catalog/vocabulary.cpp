@@ -114,6 +114,7 @@ std::vector<Word> const& known_notices()
         {"topic-not-created", "a topic in the scenario was never created"},
         {"step-refused", "the request of a timeline step was rejected or received no response"},
         {"call-failed", "a call of a scripted client did not end as its step expects"},
+        {"property-missing", "a property that is written in code was not checked"},
         {"step-met-nobody", "a timeline step matched no process, or no request"},
         {"step-unfinished", "a restart, shutdown, migration or reassignment did not finish"},
         {"nothing-acknowledged", "none of a producer's records were acknowledged"},

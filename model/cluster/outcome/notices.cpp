@@ -235,6 +235,12 @@ Findings Notices::all()
     add_call_notices(history_.steps, cluster_, notices_);
     notice_unfinished_steps();
     add_unfired_fault_notices(history_.steps.script, history_.request_faults, notices_);
+    for (std::string const& name : cluster_.scenario.expect.in_code)
+        notices_.push_back(Finding::doubt(
+            property_missing_notice, name,
+            fmt::format("the property {:?} is written in code, so this file alone cannot check it; "
+                        "open the file in a Simulation, and add the property",
+                        name)));
     notice_lowered_replication();
     notice_protocol();
     add_workload_notices(result_, cluster_, notices_);

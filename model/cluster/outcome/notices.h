@@ -18,6 +18,8 @@
 namespace odradek::kafka {
 
 // The actions of a run, and their effects.
+inline constexpr char const* property_missing_notice = "property-missing";
+
 struct RunHistory {
     TimelineState const& steps;
     RequestFaults const& request_faults;

@@ -457,6 +457,10 @@ constexpr std::array expect_fields{
                  "any run. With \"holds\" or \"notFollowedBy\", an entry states a deadline.")
         .as(never_shape)
         .quiet(),
+    field<&Expect::in_code>("inCode",
+                            "Names of properties that are written in code. A run is inconclusive "
+                            "unless a `Simulation` adds each of them.")
+        .quiet(),
     field<&Expect::metrics>("metrics", "Bounds on metrics such as latency and unavailability.")
         .as(metric_bound_shape),
     field<&Expect::final_states>(

@@ -269,6 +269,9 @@ private:
                    "expect.never is not supported with --real: a real cluster is only sampled, so "
                    "a short violation could be missed",
                    "add --set '/expect/never=[]'");
+        if (!scenario_.expect.in_code.empty())
+            refuse("/expect/inCode", "a property in code is not supported with --real",
+                   "add --set '/expect/inCode=[]'");
         auto const& states = scenario_.expect.final_states;
         if (kafka::uses_share_groups(scenario_) &&
             std::find(states.begin(), states.end(), "groups-stable") != states.end())

@@ -119,10 +119,9 @@ struct Counterexample {
 // It states properties, can apply steps, and returns the simulation's finish().
 using Test = std::function<Run(Simulation&)>;
 
-// Runs the test with each seed, and shrinks the first run that does not pass. While shrinking, the
-// test runs on scenarios that already contain its steps, so apply() does nothing and the waits end
-// without an error. The test should therefore assert only through properties. If it drives
-// clients, shrinking replays its calls without it, so a violated property of its own is not shrunk.
+// Runs the test with each seed, and shrinks the first run that does not pass. It shrinks only the
+// scenario, and runs the test on each candidate, so the result is a run of the test itself. An
+// exception rejects a candidate, so the test should assert only through properties.
 [[nodiscard]] std::optional<Counterexample> find_counterexample(Scenario const& scenario,
                                                                 Seeds seeds, Test const& test);
 

@@ -8,7 +8,12 @@
 #include <doctest/doctest.h>
 #include <odradek/simulation.h>
 
-using namespace std::chrono_literals;
+// The seed chooses the times and the brokers. Shrinking removes the faults that the loss can do
+// without, because they belong to the scenario.
+constexpr char const* chaos = R"json(/chaos={"from": "5s", "faults": [
+    {"every": "6s", "do": "pause", "target": "broker:*(1)", "for": "1s"},
+    {"every": "10s", "do": "partition", "for": "15s",
+     "between": ["broker:*(1)", ["brokers", "controllers"]]}]})json";
 
 bool has_all_acknowledged_orders(odradek::View const& view)
 {
@@ -26,14 +31,6 @@ bool has_all_acknowledged_orders(odradek::View const& view)
 odradek::Run survive_faults(odradek::Simulation& cluster)
 {
     cluster.at_end("every acknowledged order is stored", has_all_acknowledged_orders);
-    cluster.run_for(6s);
-    // The seed chooses the brokers.
-    cluster.apply(R"json({"do": "pause", "target": "broker:*(1)", "for": "2s"})json");
-    cluster.run_for(4s);
-    cluster.apply(R"json({"do": "partition", "for": "15s",
-                      "between": ["broker:*(1)", ["brokers", "controllers"]]})json");
-    cluster.run_for(16s);
-    cluster.apply(R"json({"do": "pause", "target": "broker:*(1)", "for": "1s"})json");
     return cluster.finish();
 }
 
@@ -41,7 +38,7 @@ TEST_CASE("no acknowledged order is lost")
 {
     std::string const acks = std::getenv("FIXED") != nullptr ? "all" : "1";
     auto const scenario =
-        odradek::Scenario::from_file("orders.json", {"/workloads/shop/config/acks=" + acks});
+        odradek::Scenario::from_file("orders.json", {chaos, "/workloads/shop/config/acks=" + acks});
     if (auto const found = odradek::find_counterexample(scenario, {1, 50}, survive_faults)) {
         found->save("lost-order.json");
         FAIL(found->text());

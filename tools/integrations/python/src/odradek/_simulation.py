@@ -293,10 +293,9 @@ def find_counterexample(scenario: ScenarioSource, seeds: int | range,
                         program: StrPath | None = None) -> Counterexample | None:
     """Runs the test with each seed, and shrinks the first run that does not pass.
 
-    A number stands for the seeds from 1 to it. Each simulation is finished after the test. While
-    shrinking, the scenarios already contain the test's steps, so `apply` does nothing and the waits
-    end without an error. The test should therefore assert only through properties. If it drives
-    clients, shrinking replays its calls without it, so its own properties are not shrunk.
+    A number stands for the seeds from 1 to it. Each simulation is finished after the test. Only
+    the scenario shrinks: the test runs on each candidate, and decides its own steps. An exception
+    rejects a candidate, so the test should assert only through properties.
     """
     __tracebackhide__ = True
     seeds = range(1, seeds + 1) if isinstance(seeds, int) else seeds
