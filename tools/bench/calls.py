@@ -4,7 +4,7 @@
     tools/bench/calls.py PROGRAM
 
 Each mix runs in ten rounds of about 1,000 calls in one simulation. The CPU time is that of Python
-and of the program together.
+and of the program together. Each round counts with its lowest time in five simulations.
 """
 
 import sys
@@ -16,6 +16,7 @@ INTEGRATIONS = Path(__file__).resolve().parents[1] / "integrations"
 sys.path.insert(0, str(INTEGRATIONS / "python/src"))
 from odradek import Consumer, Producer, Simulation  # noqa: E402
 
+REPETITIONS = 5
 ROUNDS = 10
 CALLS = 1000
 Mix = Callable[[Producer, Consumer], int]  # It returns the number of its calls.
@@ -78,7 +79,8 @@ def measure(program: str, mix: Mix) -> list[float]:
 def main() -> None:
     print("| Calls | Per CPU second | Last thousand, relative to the first |\n|---|---|---|")
     for mix in (sends, round_trips, transactions):
-        costs = measure(sys.argv[1], mix)
+        repetitions = [measure(sys.argv[1], mix) for _ in range(REPETITIONS)]
+        costs = [min(times) for times in zip(*repetitions)]
         name = mix.__name__.replace("_", " ")
         print(f"| {name} | {len(costs) / sum(costs):,.0f} | {costs[-1] / costs[0]:.2f} |")
 
