@@ -210,8 +210,13 @@ class Sweeps(unittest.TestCase):
             scenario["workloads"][name] = {"type": "consumer-group", "group": name, "topics": ["t"]}
         text = call("sweep", scenario, "--seeds", 8, "--keep-going").stdout
         self.assertLessEqual(len(text.splitlines()), 36, text)
-        self.assertEqual(text.count("client-errors"), 1, text)
+        self.assertNotIn("failure not shown", text)
         self.assertLessEqual(len(re.findall(r"\d unknown", text)), 1, text)
+        # Three causes leave no room for notices, but one does.
+        scenario["expect"] = allowing(WEAK_ACKS, "no-idempotence", "offset-reset")["expect"]
+        text = call("sweep", scenario, "--seeds", 8, "--keep-going").stdout
+        self.assertLessEqual(len(text.splitlines()), 36, text)
+        self.assertEqual(text.count("client-errors"), 1, text)
 
     def test_inconclusive_runs_pass_only_within_a_stated_share(self):
         scenario = allowing(WEAK_ACKS, "acks-1")

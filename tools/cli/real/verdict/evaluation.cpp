@@ -231,10 +231,9 @@ void RunEvaluator::finish_checkers()
     // The loss of a single message is not observed on a real cluster.
     static std::map<std::string, kafka::FaultPeriods> const no_lost_messages;
     if (ending_.applied_steps)
-        end_.excuse_of =
-            kafka::excuses_of({scenario_, names_, statistics_.limits().brokers,
-                               *ending_.applied_steps, ending_.at - ending_.settled_for,
-                               no_lost_messages});
+        end_.excuse_of = kafka::excuses_of({scenario_, names_, statistics_.limits().brokers,
+                                            *ending_.applied_steps,
+                                            ending_.at - ending_.settled_for, no_lost_messages});
     checkers_.finish(
         end_, names_,
         kafka::subscriptions_of(statistics_.groups(), started_clients(), disks_.image()));
