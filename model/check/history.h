@@ -160,6 +160,8 @@ private:
 struct Moment {
     sim::Instant time;
     std::uint64_t event{0};
+
+    bool operator==(Moment const&) const = default;
 };
 DESCRIBE(Moment, time, event)
 
@@ -192,6 +194,11 @@ struct Violation {
     // Tells the failures of a program apart, as by the exit status. It is independent of timing.
     std::string signature{};
     bool is_property{false};  // The user stated it, so `name` is the user's text and no invariant.
+    std::vector<Moment> evidence{};  // One for each of `facts`. An unknown event is 0.
+
+    // The event that made it true: the last of the evidence and of its detection. Empty if only the
+    // final state shows it.
+    std::optional<Moment> decisive() const;
 };
 
 }  // namespace odradek::kafka::check

@@ -241,12 +241,12 @@ void Judges::finish(ClusterEnd const& end, Names const& names,
     bench_->clients.finish(end, bench_->ledger, names, bench_->verdicts);
     bench_->account = bench_->clients.account();
     bench_->account += bench_->stored.finish(end, names, bench_->verdicts);
-    bench_->sequences.finish(end, names, bench_->verdicts);
+    bench_->sequences.finish(end, bench_->ledger, names, bench_->verdicts);
     bench_->sessions.finish(end, names, bench_->verdicts);
     bench_->storage.finish(end, names, bench_->verdicts);
     bench_->transactions.finish(end, bench_->ledger, bench_->removals, names, bench_->verdicts);
     bench_->open_transactions.finish(end, bench_->ledger, names, bench_->verdicts);
-    bench_->deletion.finish(end, names, bench_->verdicts);
+    bench_->deletion.finish(end, bench_->ledger, names, bench_->verdicts);
     bench_->groups.finish(end, names, bench_->verdicts);
     bench_->transformations.finish(end, bench_->removals, names, bench_->verdicts);
     bench_->consumer_accounts = audit_consumers(

@@ -55,8 +55,20 @@ Violation violation_with_life(TopicPartition partition, Moment at, std::uint64_t
         violation.because.push_back(fmt::format("{}  {}", to_string(proof.at.time), proof.what));
         violation.facts.push_back(std::move(proof.what));
         violation.events.push_back(proof.at.event);
+        violation.evidence.push_back(proof.at);
     }
     return violation;
+}
+
+std::optional<Moment> Violation::decisive() const
+{
+    std::optional<Moment> last;
+    for (Moment const& moment : evidence)
+        if (moment.event != 0)
+            last = moment;
+    bool const has_own_event =
+        !events.empty() && !std::ranges::contains(evidence, events.back(), &Moment::event);
+    return has_own_event && (!last || last->time <= time) ? Moment{time, events.back()} : last;
 }
 
 Violation concerning(Subject subject, Violation violation, ViolationReason reason)

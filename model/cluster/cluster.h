@@ -107,6 +107,9 @@ public:
     void keep_history() { judges().keep_history(); }
     // Fills RunResult::delays. Call it before the first step.
     void track_delays();
+    // Reports a growing backlog without the longer run that tells an overload from chance. For a
+    // rerun that looks for another finding.
+    void skip_backlog_trials() { has_backlog_trials_ = false; }
     // As operations, for `odradek check` and any judge of Jepsen's format.
     history::History history() const;
     // Is given every fact that the judges are; not copied with the cluster either.
@@ -282,6 +285,7 @@ private:
     sim::Instant end_;
     bool begun_{false};
     bool has_programs_{false};
+    bool has_backlog_trials_{true};
     bool healed_{false};
     bool settling_{false};
     bool over_{false};

@@ -174,7 +174,8 @@ std::vector<GrowingBacklog> Cluster::lasting_backlogs() const
     constexpr std::int64_t factor = 16;
     std::vector<GrowingBacklog> backlogs = parts_->backlogs.results(situation(), deeds());
     std::erase_if(backlogs, [&](GrowingBacklog const& backlog) {
-        if (!backlog.may_be_chance() || !result_.inconclusive_because.empty())
+        if (!has_backlog_trials_ || !backlog.may_be_chance() ||
+            !result_.inconclusive_because.empty())
             return false;
         sim::Duration const period = backlog.to - backlog.from;
         sim::Instant const end = backlog.to + period * factor;

@@ -95,7 +95,7 @@ class Replay(Saved):
         self.assertNotIn("SAME", stopped)
         done = self.exits(2, "replay", self.saved, "--event", "1000")
         self.assertIn("by --event", done.stdout)
-        self.assertIn(f"odradek debug {self.saved}, and then `run #1000`", done.stderr)
+        self.assertIn(f"odradek debug {self.saved} --event 1000\n", done.stderr)
         self.exits(64, "replay", self.saved, "--event", "999999999")
 
     def test_its_trace_has_the_filters_of_run(self):

@@ -110,7 +110,8 @@ base_header_deps = []
 foreach dep : as_library ? model_deps : base_deps
   base_header_deps += dep.partial_dependency(compile_args: true, includes: true)
 endforeach
-header_deps = base_header_deps
+# `debug` steps a Simulation, whose headers include each other by their installed names.
+header_deps = base_header_deps + declare_dependency(include_directories: '../library')
 foreach dep : complete_deps
   header_deps += dep.partial_dependency(compile_args: true, includes: true)
 endforeach

@@ -39,14 +39,17 @@ void require_targets(kafka::Action const& action, sim::Instant time, kafka::Clus
 }
 
 // A cluster sets up quotas and the checkers of replica moves only if its scenario needs them.
-void require_same_setup(kafka::Scenario const& before, kafka::Scenario const& after)
+void require_same_setup(kafka::Scenario const& before, kafka::Scenario const& after,
+                        std::string_view call)
 {
     if (!kafka::client_directory(before) && kafka::client_directory(after))
-        throw SimulationError("apply: a cluster without quotas cannot get one while it runs; add "
-                              "any quota to the scenario's \"quotas\"");
+        throw cli::UserError{cli::ExitCode::invalid, std::string{call},
+                             "a cluster without quotas cannot get one while it runs",
+                             R"(add any quota to the scenario's "quotas")"};
     if (!kafka::tracks_log_directories(before) && kafka::tracks_log_directories(after))
-        throw SimulationError("apply: the first move between log directories must be in the "
-                              "scenario's timeline, unless it has \"storage.directories\"");
+        throw cli::UserError{cli::ExitCode::invalid, std::string{call},
+                             "the first move between log directories must be in the scenario's "
+                             R"(timeline, unless it has "storage.directories")"};
 }
 
 }  // namespace
@@ -65,7 +68,7 @@ void AppliedSteps::add(std::string_view json, sim::Instant time, kafka::Cluster&
                               R"({"do": "crash", "target": "broker:1", "for": "10s"})");
     std::vector<std::string> warnings = warnings_;
     auto longer = cli::with_more_steps(*context_, std::string{json}, time, "apply", &warnings);
-    require_same_setup(*original_, *longer);
+    require_same_setup(*original_, *longer, "apply");
     std::vector<std::shared_ptr<kafka::Step const>> steps;
     for (kafka::Step const& step : std::span{longer->timeline}.subspan(context_->timeline.size())) {
         auto const* const trigger = std::get_if<kafka::At>(&step.trigger);
@@ -86,12 +89,54 @@ std::uint32_t AppliedSteps::add(kafka::Step step, kafka::Cluster& cluster)
     return schedule({std::make_shared<kafka::Step const>(std::move(step))}, cluster);
 }
 
+void AppliedSteps::add_timeline(std::string const& given, std::string_view option,
+                                kafka::Cluster& cluster)
+{
+    kafka::Scenario so_far = *context_;
+    so_far.timeline.resize(original_->timeline.size() + scheduled_);
+    auto longer = cli::with_more_steps(so_far, given, cluster.now(), option);
+    require_same_setup(*original_, *longer, option);
+    std::vector<std::shared_ptr<kafka::Step const>> steps;
+    for (kafka::Step const& step : std::span{longer->timeline}.subspan(so_far.timeline.size()))
+        steps.push_back(std::make_shared<kafka::Step const>(step));
+    context_ = std::move(longer);
+    additions_.resize(scheduled_);
+    schedule(steps, cluster);
+}
+
+void AppliedSteps::continue_as(AppliedSteps const& later)
+{
+    std::size_t const scheduled = scheduled_;
+    *this = later;
+    scheduled_ = scheduled;
+}
+
+void AppliedSteps::schedule_due(kafka::Cluster& cluster, sim::Instant by)
+{
+    auto const is_due = [&] {
+        return scheduled_ < additions_.size() &&
+               additions_[scheduled_].events_before <= cluster.events_handled() &&
+               additions_[scheduled_].clock <= by;
+    };
+    while (is_due()) {
+        // Steps that were added together can refer to each other.
+        std::vector<std::shared_ptr<kafka::Step const>> steps;
+        sim::Instant const clock = additions_[scheduled_].clock;
+        for (; is_due() && additions_[scheduled_].clock == clock; ++scheduled_)
+            steps.push_back(additions_[scheduled_].step);
+        if (cluster.now() < clock)
+            cluster.run_until(clock);
+        cluster.add_steps(steps);
+    }
+}
+
 std::uint32_t AppliedSteps::schedule(std::vector<std::shared_ptr<kafka::Step const>> const& steps,
                                      kafka::Cluster& cluster)
 {
     std::uint32_t const first = cluster.add_steps(steps);
     for (std::uint32_t i = 0; i < steps.size(); ++i)
-        additions_.push_back({cluster.events_handled(), first + i, steps[i]});
+        additions_.push_back({cluster.events_handled(), first + i, steps[i], cluster.now()});
+    scheduled_ = additions_.size();
     return first;
 }
 
@@ -134,11 +179,11 @@ kafka::Cluster AppliedSteps::replay(std::uint64_t seed, kafka::Cluster::FactList
 {
     kafka::Cluster cluster(original_, seed);
     cluster.listen_to_facts(std::move(listener));
-    for (Addition const& addition : additions_) {
-        while (cluster.events_handled() < addition.events_before && cluster.step()) {
-        }
-        cluster.add_steps({addition.step});
-    }
+    AppliedSteps steps = *this;
+    steps.scheduled_ = 0;
+    do
+        steps.schedule_due(cluster);
+    while (steps.scheduled_ < size() && cluster.step());
     return cluster;
 }
 

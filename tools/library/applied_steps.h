@@ -23,6 +23,16 @@ public:
     void add(std::string_view json, sim::Instant time, kafka::Cluster& cluster);
     // The same for a valid step on which no later one depends. Returns its number in the cluster.
     std::uint32_t add(kafka::Step step, kafka::Cluster& cluster);
+    // Steps with any trigger, as JSON or in a file; one without begins now. They replace the steps
+    // that are not scheduled yet. Throws a UserError that names `option`.
+    void add_timeline(std::string const& given, std::string_view option, kafka::Cluster& cluster);
+    // Takes the steps of a run that has this one as its beginning, for schedule_due().
+    void continue_as(AppliedSteps const& later);
+    // Schedules the steps that were added before the cluster's next event, and by that time.
+    void schedule_due(kafka::Cluster& cluster, sim::Instant by = sim::Instant{INT64_MAX});
+
+    std::shared_ptr<kafka::Scenario const> const& original() const { return original_; }
+    kafka::Scenario const& with_parsed_steps() const { return *context_; }
     std::size_t size() const { return additions_.size(); }
     kafka::Step const& at(std::size_t addition) const { return *additions_.at(addition).step; }
     // The test has received this exception from a call.
@@ -53,6 +63,7 @@ private:
         std::uint64_t events_before{0};
         std::uint32_t number{0};  // In the cluster.
         std::shared_ptr<kafka::Step const> step;
+        sim::Instant clock;  // The cluster's, which can be later than its last event.
         bool is_error_received{false};
     };
     std::uint32_t schedule(std::vector<std::shared_ptr<kafka::Step const>> const& steps,
@@ -61,6 +72,7 @@ private:
     std::shared_ptr<kafka::Scenario const> original_;  // With the added clients.
     std::shared_ptr<kafka::Scenario const> context_;   // Also with the steps that were parsed.
     std::vector<Addition> additions_;
+    std::size_t scheduled_{0};  // The number of additions that the cluster has.
     bool has_added_client_{false};
     std::vector<std::string> warnings_;
 };

@@ -53,7 +53,8 @@ Simulation::State::State(std::shared_ptr<kafka::Scenario const> const& scenario,
       steps_(scenario)
 {
     listen();
-    step();  // A cluster has no events before its first step.
+    if (mode_ != Mode::debug)
+        step();  // A cluster has no events before its first step.
 }
 
 Simulation::State::State(State const& other)
@@ -116,6 +117,8 @@ std::string Simulation::State::unreported() const
 
 void Simulation::State::listen()
 {
+    if (mode_ == Mode::debug)
+        return;
     cluster_.listen_to_facts([this](kafka::check::Fact const& fact) { history_.observe(fact); });
 }
 
@@ -174,9 +177,9 @@ void Simulation::State::pass_time(sim::Instant time)
         check(state_part::clock);
 }
 
-// Returns false when the run is over, or the awaited condition is true.
 bool Simulation::State::step()
 {
+    steps_.schedule_due(cluster_);
     // A deadline can expire between two events, in a state that the second one ends.
     if ((changes_.watched() & state_part::clock) != 0) {
         pass_time(std::min(cluster_.next_event_time() - one_nanosecond, cluster_.end()));

@@ -22,8 +22,8 @@ namespace odradek {
 class Simulation::State {
 public:
     // The shrinker's runs need no causes, and can end unfinished. In a control, apply() does
-    // nothing.
-    enum class Mode : std::uint8_t { test, last_rerun, rerun, control };
+    // nothing. The debugger starts before the first event, and keeps no history.
+    enum class Mode : std::uint8_t { test, last_rerun, rerun, control, debug };
 
     // `repeat` is the command that repeats the run as long as no step is applied.
     State(std::shared_ptr<kafka::Scenario const> const& scenario, std::uint64_t seed, Mode mode,
@@ -55,8 +55,13 @@ public:
     void pass_step_time(sim::Instant time);
     void wait_for_call(std::string_view call, std::function<bool()> const& has_ended);
 
+    // Handles one event. Returns false when the run is over, or the awaited condition is true.
+    bool step();
+
     View const& view() const { return view_; }
+    ViewSource const& view_source() const { return source_; }
     kafka::Cluster const& cluster() const { return cluster_; }
+    kafka::Cluster& cluster() { return cluster_; }
     AppliedSteps const& steps() const { return steps_; }
     AppliedSteps& steps() { return steps_; }
     PropertySet const& properties() const { return properties_; }
@@ -68,7 +73,6 @@ private:
     void require_running(std::string_view call) const;
     void check(unsigned changed);
     void pass_time(sim::Instant time);
-    bool step();
     void advance(sim::Instant time);
     void require_outside_listener(std::string_view call) const;
     void close_storage();

@@ -39,6 +39,7 @@ bool is_violated(Cluster const& cluster, Prospect const& prospect)
 bool comes(Cluster& cluster, Prospect const& prospect)
 {
     constexpr int events_between_looks = 256;
+    cluster.skip_backlog_trials();
     for (bool goes_on = true; goes_on;) {
         for (int i = 0; goes_on && i < events_between_looks; ++i)
             goes_on = cluster.step();

@@ -5,5 +5,6 @@ sources += files(
   'simpler_few.cpp',
   'simpler_steps.cpp',
   'simpler_words.cpp',
+  'situation.cpp',
   'written_out.cpp',
 )

@@ -16,7 +16,8 @@ void SequenceLaws::see(Fact const& fact)
         compacted_.insert(compacted->partition);
 }
 
-void SequenceLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts) const
+void SequenceLaws::finish(ClusterEnd const& end, Ledger& ledger, Names const& names,
+                          Verdicts& verdicts) const
 {
     // Of a batch; who kept the batch itself would have a copy made of each that is unpacked.
     struct Written {
@@ -58,7 +59,8 @@ void SequenceLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& v
                                     batch->base_sequence, batch->producer_id.value,
                                     batch->producer_epoch, before.base_offset.value,
                                     before.base_sequence + before.record_count - 1,
-                                    before.producer_epoch)));
+                                    before.producer_epoch),
+                        ledger.arrival_of(*batch, partition.partition, names)));
         }
     }
 }

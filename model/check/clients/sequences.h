@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "model/check/replication/ledger.h"
 #include "model/check/verdicts.h"
 
 namespace odradek::kafka::check {
@@ -11,7 +12,7 @@ namespace odradek::kafka::check {
 class SequenceLaws {
 public:
     void see(Fact const& fact);
-    void finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts) const;
+    void finish(ClusterEnd const& end, Ledger& ledger, Names const& names, Verdicts& verdicts) const;
 
 private:
     std::set<TopicPartition> compacted_;  // Batches are missing on purpose.

@@ -282,6 +282,13 @@ std::optional<Proof> Ledger::first_append(RecordBatch const& batch, TopicPartiti
     return std::nullopt;
 }
 
+std::vector<Proof> Ledger::arrival_of(RecordBatch const& batch, TopicPartition partition,
+                                      Names const& names)
+{
+    auto const append = first_append(batch, partition, batch.base_offset, no_epoch, names);
+    return append ? std::vector{*append} : std::vector<Proof>{};
+}
+
 std::vector<Proof> Ledger::fate_of_others(RecordBatch const& batch, TopicPartition partition,
                                           Names const& names)
 {

@@ -116,6 +116,9 @@ public:
     // nothing: it is not known.
     std::optional<Proof> first_append(RecordBatch const& batch, TopicPartition partition,
                                       Offset offset, Epoch epoch, Names const& names);
+    // The first append of a batch that is in a log, as the proofs of a violation.
+    std::vector<Proof> arrival_of(RecordBatch const& batch, TopicPartition partition,
+                                  Names const& names);
     // The batch as a log has it at that offset, with its leader's stamp: who keeps this one need
     // not keep what its sender made. Itself where no log has it.
     BatchRef as_logged(BatchRef const& batch, TopicPartition partition, Offset offset);

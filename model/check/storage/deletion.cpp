@@ -93,7 +93,8 @@ void DeletionLaws::raised(Fact const& fact, LogStartRaised const& raised, Names 
                                           partition.explained.value))));
 }
 
-void DeletionLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts)
+void DeletionLaws::finish(ClusterEnd const& end, Ledger& ledger, Names const& names,
+                          Verdicts& verdicts)
 {
     for (PartitionEnd const& partition : end.partitions) {
         Partition const& known = partitions_[partition.partition];
@@ -112,15 +113,28 @@ void DeletionLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& v
                     ++back;
         if (back == 0)
             continue;
+        std::vector<Proof> proofs{{{known.told, known.event}, "DeleteRecords succeeds"}};
+        // The first of the final leader's consecutive terms.
+        LeaderEra const* elected = nullptr;
+        for (LeaderEra const& era : ledger.of(partition.partition).eras)
+            if (era.broker != leader->broker)
+                elected = nullptr;
+            else if (elected == nullptr && era.begun.time > known.told)
+                elected = &era;
+        if (elected != nullptr)
+            proofs.push_back({elected->begun, fmt::format("broker-{} becomes the leader in epoch {}",
+                                                          leader->broker.value,
+                                                          elected->epoch.value)});
         verdicts.violated(
             law("deleted-stays-deleted"),
-            violation_of(
-                partition.partition, {end.time, known.event}, back,
+            violation_with_life(
+                partition.partition, {end.time, 0}, back,
                 fmt::format("{}: broker-{} has log start offset {}, but a DeleteRecords response "
                             "at {} confirmed that all records below offset {} were deleted",
                             names.partition(partition.partition), leader->broker.value,
                             leader->log_start.value, to_string(known.told),
-                            known.deleted_to.value)));
+                            known.deleted_to.value),
+                std::move(proofs)));
     }
 }
 

@@ -6,6 +6,7 @@
 
 #include "model/base/observations/replicas.h"
 #include "model/check/by_partition.h"
+#include "model/check/replication/ledger.h"
 #include "model/check/verdicts.h"
 
 namespace odradek::kafka::check {
@@ -13,7 +14,7 @@ namespace odradek::kafka::check {
 class DeletionLaws {
 public:
     void see(Fact const& fact, Names const& names, Verdicts& verdicts);
-    void finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts);
+    void finish(ClusterEnd const& end, Ledger& ledger, Names const& names, Verdicts& verdicts);
 
 private:
     struct Partition {

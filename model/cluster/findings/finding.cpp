@@ -97,6 +97,8 @@ Finding Finding::of_violation(check::Violation const& violation, Names const& na
     finding.because = violation.because;
     finding.facts = violation.facts;
     finding.events = violation.events;
+    finding.evidence = violation.evidence;
+    finding.decisive = violation.decisive();
     finding.records = violation.records;
     finding.signature = violation.signature;
     finding.item_id = violation.item_id;

@@ -145,6 +145,8 @@ struct Finding {
     std::vector<std::string> because{};
     std::vector<std::string> facts{};
     std::vector<std::uint64_t> events{};
+    std::vector<check::Moment> evidence{};
+    std::optional<check::Moment> decisive{};
     std::vector<RecordId> records{};
     std::string signature{};
     std::string item_id{};
@@ -179,7 +181,11 @@ struct Finding {
     bool is_problem() const;  // False for the last three kinds.
     bool is_allowed() const { return acceptance == Acceptance::allowed; }
     bool is_harmless() const { return acceptance == Acceptance::harmless; }
-    bool has_event_per_fact() const { return !facts.empty() && facts.size() == events.size(); }
+    bool has_event_per_fact() const
+    {
+        return !facts.empty() && std::ranges::equal(events, evidence, {}, {}, &check::Moment::event);
+    }
+    sim::Instant decisive_time() const { return decisive ? decisive->time : time; }
     std::string const& about() const { return subject.workload; }  // Of a notice.
     std::string topic() const;
     std::string subject_name() const;  // The topic, or else the group or workload.

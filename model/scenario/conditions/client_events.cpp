@@ -41,14 +41,14 @@ Rows record_events()
         Event<ProduceError>("ProduceError",
                             "an attempt to write a batch has failed, which the producer may "
                             "retry, or a send has failed inside the producer",
-                            Need::producer, real | writes)
+                            Need::producer, real | writes | reaction)
             .tested<fails_in_topic>("topic", "", Domain::topic)
             .with_values<failed_topic>()
             .field<failed_partition>("partition", "", Domain::partition)
             .client()
             .error("REQUEST_TIMED_OUT for any timeout"),
         Event<ProducerIdAllocated>("ProducerIdAllocated", "a producer has received a producer id",
-                                   Need::producer, real)
+                                   Need::producer, real | reaction)
             .client()
             .transactional_id(),
         Event<RecordsConsumed>("RecordsConsumed", "a consumer has received records", Need::consumer,
@@ -239,7 +239,7 @@ Rows group_events()
         Event<PartitionsAssigned>("PartitionsAssigned",
                                   "a consumer has received an assignment; the partitions are "
                                   "those that it adds",
-                                  Need::simulated_group, real | reads)
+                                  Need::simulated_group, real | reads | reaction)
             .partitions<&PartitionsAssigned::added>()
             .client()
             .group()

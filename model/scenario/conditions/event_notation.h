@@ -20,6 +20,7 @@ using Rows = std::vector<EventRow>;
 
 inline constexpr unsigned real = EventRow::on_real_kafka;
 inline constexpr unsigned leadership = EventRow::of_leadership;
+inline constexpr unsigned reaction = EventRow::of_reaction;
 inline constexpr unsigned reads = EventRow::of_input_topic;
 inline constexpr unsigned writes = EventRow::of_output_topic;
 

@@ -69,6 +69,8 @@ struct EventRow {
         on_real_kafka = 1 << 2,   // `--real` can observe it.
         of_input_topic = 1 << 3,  // Its topic is one that its workload reads.
         of_output_topic = 1 << 4,
+        // It shows that a fault has taken effect, and no remedy for an invariant aims to avoid it.
+        of_reaction = 1 << 5,
     };
 
     std::string_view name;

@@ -61,13 +61,13 @@ Rows controller_events()
             .only<&LeaderElected::unclean>(),
         Event<LeaderResigned>("LeaderResigned",
                               "the controller has taken a partition's leadership from a broker",
-                              Need::nothing, real | leadership)
+                              Need::nothing, real | leadership | reaction)
             .partition()
             .broker("the former leader")
             .leader("the new one, or -1 if there is none")
             .epoch(),
         Event<IsrShrunk>("IsrShrunk", "a replica has left a partition's ISR", Need::nothing,
-                         real | leadership)
+                         real | leadership | reaction)
             .partition()
             .broker("the replica that left")
             .leader(),
@@ -116,7 +116,7 @@ Rows quorum_events()
                                "a voter of the metadata quorum has become a candidate", Need::kraft)
             .voter(),
         Event<QuorumLeaderElected>("QuorumLeaderElected", "the metadata quorum has a new leader",
-                                   Need::kraft, real)
+                                   Need::kraft, real | reaction)
             .voter(),
         Event<QuorumLeaderResigned>("QuorumLeaderResigned",
                                     "the leader of the metadata quorum has stepped down",
@@ -172,7 +172,9 @@ Rows replica_events()
                             Need::nothing, real)
             .replica(),
         Event<LogCompacted>("LogCompacted", "a replica has compacted a range of its log").replica(),
-        Event<LogRecovered>("LogRecovered", "a broker has loaded a log at startup").replica(),
+        Event<LogRecovered>("LogRecovered", "a broker has loaded a log at startup", Need::nothing,
+                            reaction)
+            .replica(),
         Event<AppendFailed>("AppendFailed",
                             "an append has failed, completely or partially, with a disk error")
             .replica(),
@@ -191,7 +193,8 @@ Rows replica_events()
             real)
             .replica(),
         Event<LogDirectoryFailed>("LogDirectoryFailed",
-                                  "one of a broker's log directories has failed")
+                                  "one of a broker's log directories has failed", Need::nothing,
+                                  reaction)
             .broker(),
         Event<ReplicaMoveChanged>("ReplicaMoveChanged",
                                   "a move between log directories has a new state",

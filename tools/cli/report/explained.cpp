@@ -12,7 +12,7 @@ std::vector<FoundOut> found_out_by(cli::ExplainReport const& explained)
     FoundOut found{.law = failure.name,
                    .about = failure.partition.empty() ? failure.unreached_in : failure.partition,
                    .text = failure.what,
-                   .at = failure.time};
+                   .at = failure.decisive_time()};
     for (std::size_t i = 0; i < explained.steps.size(); ++i) {
         kafka::explain::ToldStep const& step = explained.steps[i];
         if (!step.aside)

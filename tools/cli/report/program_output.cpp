@@ -8,14 +8,6 @@
 
 namespace odradek::report {
 
-static cli::DecisiveTimes times_of_finding(RecordedFinding const& finding, sim::Instant end)
-{
-    kafka::Finding violation;
-    violation.because = finding.because;
-    violation.time = finding.at;
-    return cli::decisive_times(violation, end);
-}
-
 void attach_nearest_faults(RecordedRun& recorded)
 {
     constexpr std::size_t max_faults = 4;
@@ -26,7 +18,7 @@ void attach_nearest_faults(RecordedRun& recorded)
     for (RecordedFinding& finding : recorded.findings) {
         if (!kafka::is_application_invariant(finding.law))
             continue;
-        cli::DecisiveTimes const times = times_of_finding(finding, recorded.settling);
+        cli::DecisiveTimes const times = cli::decisive_times(finding.times, recorded.settling);
         cli::NearestItems<Place> nearest(max_faults);
         for (Place place = 0; place < recorded.steps.size(); ++place) {
             RecordedStep const& step = recorded.steps[place];
@@ -48,7 +40,7 @@ RecordedOutput record_program_output(RunToRecord const& run, RecordedRun const& 
     for (RecordedFault const& fault : recorded.faults)
         times.insert(fault.when.from);
     for (RecordedFinding const& finding : recorded.findings)
-        times.merge(times_of_finding(finding, end));
+        times.merge(cli::decisive_times(finding.times, end));
 
     cli::NearestItems<RecordedOutput::Line> nearest(run.max_log_samples / 2);
     std::uint64_t printed = 0;

@@ -10,6 +10,8 @@
 
 #include "model/base/text/utf8.h"
 #include "model/base/words/matter.h"
+#include "tools/cli/report/explanation/decisive_times.h"
+#include "tools/cli/report/explanation/question.h"
 #include "tools/cli/runner/results/violation_causes.h"
 
 namespace odradek::report {
@@ -109,8 +111,9 @@ std::vector<Number> causal_steps_of(Chronicle const& chronicle, kafka::Finding c
     std::vector<std::optional<std::uint32_t>> distances(chronicle.graph().size());
     std::vector<Number> steps;
     for (Number number = 0; number < chronicle.effect(); ++number) {
-        if (std::find(failure.events.begin(), failure.events.end(),
-                      chronicle.steps()[number].event) == failure.events.end())
+        std::uint64_t const event = chronicle.steps()[number].event;
+        if (!std::ranges::contains(failure.events, event) &&
+            (!failure.decisive || failure.decisive->event != event))
             continue;
         steps.push_back(number);
         std::vector<std::optional<std::uint32_t>> const to_this =
@@ -157,7 +160,8 @@ RecordedFinding finding_of(kafka::Finding const& failure, cli::RunRecord const& 
     finding.count = failure.count;
     finding.unit = failure.unit;
     finding.expected = failure.is_allowed();
-    finding.at = failure.time;
+    finding.at = failure.decisive_time();
+    finding.times = cli::evidence_times(failure);
     return finding;
 }
 
@@ -293,10 +297,7 @@ Question question_about(kafka::Findings const& failures)
         if (!failure.partition.empty())
             question.about.insert(
                 kafka::subject(kafka::Matter::Kind::partition, failure.partition));
-        for (std::size_t i = 0; i < failure.events.size(); ++i) {
-            std::string const words = failure.has_event_per_fact() ? failure.facts[i] : "";
-            question.proof.push_back({failure.events[i], words, words.empty()});
-        }
+        cli::add_proof(failure, question);
     }
     return question;
 }

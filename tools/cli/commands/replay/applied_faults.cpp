@@ -11,6 +11,7 @@
 #include "tools/cli/commands/replay/narrow_text.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/paragraph.h"
+#include "tools/cli/runner/loading/more_steps.h"
 
 namespace odradek::cli {
 
@@ -84,6 +85,12 @@ kafka::Scenario AppliedFaults::with_replacement(std::size_t number, kafka::Step 
 }
 
 kafka::Scenario AppliedFaults::unchanged() const { return written_out({}); }
+
+std::shared_ptr<kafka::Scenario const> AppliedFaults::edited(FaultEdit const& edit) const
+{
+    return edit.time ? with_settings(moved(edit.fault, *edit.time), {}, "move")
+                     : with_settings(without(edit.fault), {}, "skip");
+}
 
 kafka::Scenario AppliedFaults::without(std::size_t number) const
 {

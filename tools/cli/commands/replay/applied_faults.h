@@ -2,11 +2,13 @@
 #pragma once
 
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "model/cluster/cluster.h"
+#include "tools/cli/commands/replay/run_change.h"
 
 namespace odradek::cli {
 
@@ -20,12 +22,12 @@ public:
     std::string text(sim::Instant now) const;
     // The whole run, with explicit steps instead of chaos.
     kafka::Scenario unchanged() const;
-    // The same without the fault of that number, or with it at another time. They throw a UserError
-    // if there is no such fault.
-    kafka::Scenario without(std::size_t number) const;
-    kafka::Scenario moved(std::size_t number, sim::Instant time) const;
+    // The same with the edit. Throws a UserError if there is no such fault.
+    std::shared_ptr<kafka::Scenario const> edited(FaultEdit const& edit) const;
 
 private:
+    kafka::Scenario without(std::size_t number) const;
+    kafka::Scenario moved(std::size_t number, sim::Instant time) const;
     std::size_t index_of(std::size_t number) const;
     kafka::Scenario written_out(std::optional<std::size_t> omitted) const;
     kafka::Scenario with_replacement(std::size_t number, kafka::Step replacement) const;

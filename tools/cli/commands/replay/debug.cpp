@@ -18,6 +18,7 @@
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/typed_line.h"
+#include "tools/cli/output/values.h"
 #include "tools/cli/runner/options/verb.h"
 #include "tools/library/json_lines.h"
 
@@ -26,8 +27,11 @@ namespace odradek::cli {
 namespace {
 
 struct DebugArguments : ScenarioArguments {
+    std::string until;
     std::string script;  // debug
     std::string break_at;
+    std::string event;
+    std::vector<std::string> then;
     bool json_lines{false};
 };
 
@@ -96,7 +100,8 @@ static ExitCode debug(DebugArguments const& arguments)
 {
     if (arguments.json_lines) {
         if (!arguments.files.empty() || !arguments.script.empty() || !arguments.set.empty() ||
-            !arguments.seed.empty() || !arguments.variant.empty() || !arguments.break_at.empty())
+            !arguments.seed.empty() || !arguments.variant.empty() || !arguments.break_at.empty() ||
+            !arguments.until.empty() || !arguments.event.empty() || !arguments.then.empty())
             throw usage_error("--json-lines takes no run and no other option",
                               "each request on stdin names its scenario");
         exit_when_output_closes();
@@ -110,6 +115,8 @@ static ExitCode debug(DebugArguments const& arguments)
     if (arguments.files.size() > 1)
         throw usage_error(fmt::format("unexpected argument \"{}\"", arguments.files[1]),
                           "put the whole `odradek run` command in quotes");
+    if (!arguments.until.empty() && !arguments.event.empty())
+        throw usage_error("--until and --event cannot be used together");
     std::string const& script = arguments.script;
     if (arguments.files.front() == "-" && script.empty())
         throw usage_error("the scenario and the commands cannot both come from stdin",
@@ -128,6 +135,15 @@ static ExitCode debug(DebugArguments const& arguments)
         run.warn_of_other_build();
     DebugSession session(run,
                          arguments.verbose ? sim::Telling::everything : sim::Telling::decisions);
+    if (!arguments.until.empty()) {
+        sim::Instant const time = read_time("--until", arguments.until);
+        fmt::print("{}", session.perform(fmt::format("run {}ns", time.ns)));
+    }
+    if (!arguments.event.empty())
+        fmt::print("{}",
+                   session.perform(fmt::format("run #{}", read_event("--event", arguments.event))));
+    for (std::string const& change : arguments.then)
+        fmt::print("{}", in_narrow_lines(session.change(change)));
     if (!arguments.break_at.empty())
         fmt::print("{}", session.break_at(read_event("--break-at-event", arguments.break_at)));
     if (!script.empty())
@@ -145,6 +161,10 @@ static void debug_options(Options& options, DebugArguments& a)
     options.value("--seed", a.seed, "N", "Use this seed instead of the run's own.");
     options.variant(a);
     options.set(a);
+    options.value("--until", a.until, "TIME", "Start at this virtual time, such as 9.5s.");
+    options.value("--event", a.event, "N", "Start after event N.");
+    options.json_value("--then", a.then, "CHANGE",
+                       "Change the run there, as for `replay`. May be repeated.");
     options.value("--script", a.script, "FILE",
                   "Read commands from this file, one per line, instead of stdin.");
     options.value("--break-at-event", a.break_at, "N",

@@ -30,62 +30,52 @@ std::set<std::string> names_of_violations(kafka::Cluster const& cluster)
 
 kafka::Cluster const& DebugSession::ending()
 {
-    if (kafka::Cluster const* const finished = walk_.ending())
+    if (kafka::Cluster const* const finished = cursor_->ending())
         return *finished;
     throw UserError{ExitCode::interrupted, "", "the run has not reached its end", ""};
 }
 
-AppliedFaults DebugSession::faults() { return {ending(), walk_.whole_scenario()}; }
+AppliedFaults DebugSession::faults()
+{
+    return {ending(), cursor_->simulation().steps().with_parsed_steps()};
+}
 
 void DebugSession::require_own_clients(std::string_view command) const
 {
-    if (walk_.scenario().external)
+    if (cursor_->cluster().scenario().external)
         refuse_change_of_served_run(fmt::format("`{}`", command));
 }
 
-std::string DebugSession::add_step(std::string const& rest)
+void DebugSession::restart(AppliedSteps const& steps)
 {
-    require_own_clients("do");
-    if (rest.empty())
-        throw usage_error("do needs a step", R"(such as {"do":"crash","target":"broker:2"})");
-    auto longer = with_more_steps(walk_.scenario(), rest, walk_.cluster().now(), "do");
-    edits_.push_back({walk_.branch(), walk_.place(), walk_.cluster().now(), "do"});
-    walk_.add_steps(std::move(longer));
-    return fmt::format(
-        "step added at {}; it also applies if you go back and pass this time again\n",
-        sim::to_string(walk_.cluster().now()));
+    cursor_ = std::make_unique<RunCursor>(steps, cursor_->cluster().seed(), telling_);
 }
 
-std::string DebugSession::switch_to(kafka::Scenario const& changed, std::string command)
+std::string DebugSession::change(std::string const& text)
 {
-    auto checked = with_settings(changed, {}, command);
-    sim::Instant const now = walk_.cluster().now();
-    edits_.push_back({walk_.branch(), walk_.place(), now, std::move(command)});
-    walk_.follow({std::move(checked)});
-    if (edits_.back().place != 0)
-        walk_.go_to(now);
+    std::optional<FaultEdit> const edit = read_fault_edit(text);
+    Edit undoing{cursor_->simulation().steps(), cursor_->position(), cursor_->cluster().now(),
+                 edit ? first_word_and_rest(text).first : "do"};
+    require_own_clients(undoing.command);
+    if (!edit) {
+        cursor_->add_steps(steps_in_change(text), "do");
+        edits_.push_back(std::move(undoing));
+        return fmt::format(
+            "step added at {}; it also applies if you go back and pass this time again\n",
+            sim::to_string(cursor_->cluster().now()));
+    }
+    restart(AppliedSteps{faults().edited(*edit)});
+    if (undoing.position != 0)
+        cursor_->go_to(undoing.time);
+    edits_.push_back(std::move(undoing));
     return fmt::format("the run has been repeated up to {}, with new event numbers; every other "
                        "random fault is now a fixed step\n",
-                       sim::to_string(walk_.cluster().now()));
+                       sim::to_string(cursor_->cluster().now()));
 }
 
-std::string DebugSession::skip(std::string const& rest)
-{
-    require_own_clients("skip");
-    if (rest.empty())
-        throw usage_error("skip needs the number of a fault", "`show faults` lists them");
-    return switch_to(faults().without(read_count("skip", rest)), "skip");
-}
-
-std::string DebugSession::move(std::string const& rest)
-{
-    require_own_clients("move");
-    auto const [number, time] = first_word_and_rest(rest);
-    if (time.empty())
-        throw usage_error("move needs the number of a fault, and a time", "as in `move 2 15s`");
-    return switch_to(faults().moved(read_count("move", number), printed_time("move", time)),
-                     "move");
-}
+std::string DebugSession::add_step(std::string const& rest) { return change("do " + rest); }
+std::string DebugSession::skip(std::string const& rest) { return change("skip " + rest); }
+std::string DebugSession::move(std::string const& rest) { return change("move " + rest); }
 
 std::string DebugSession::undo(std::string const& /*rest*/)
 {
@@ -93,10 +83,10 @@ std::string DebugSession::undo(std::string const& /*rest*/)
         throw usage_error("there is nothing to undo", "`do`, `skip` and `move` change the run");
     Edit const last = std::move(edits_.back());
     edits_.pop_back();
-    walk_.follow(last.before);
-    walk_.go_to(last.place);
-    if (!walk_.over() && walk_.cluster().now() < last.time)
-        walk_.go_to(last.time);
+    restart(last.before);
+    cursor_->go_to(last.position);
+    if (!cursor_->over() && cursor_->cluster().now() < last.time)
+        cursor_->go_to(last.time);
     return fmt::format("`{}` is undone; back at {}\n", last.command, sim::to_string(last.time));
 }
 
@@ -107,7 +97,7 @@ std::string DebugSession::save(std::string const& rest)
         throw usage_error("save needs a file name", "as in `save branch.json`");
     auto const scenario = with_settings(faults().unchanged(), {}, "save");
     std::string const file = write_output(rest, kafka::concise_json(*scenario));
-    kafka::Cluster repetition(scenario, walk_.cluster().seed());
+    kafka::Cluster repetition(scenario, cursor_->cluster().seed());
     repetition.run();
     bool const is_same = names_of_violations(repetition) == names_of_violations(ending());
     return fmt::format("{}odradek run {}\n",

@@ -4,6 +4,7 @@
 #include <csignal>
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -13,7 +14,8 @@
 #include "model/cluster/findings/finding_list.h"
 #include "model/scenario/conditions/event_table.h"
 #include "tools/cli/commands/replay/narrow_text.h"
-#include "tools/cli/commands/replay/views.h"
+#include "tools/cli/commands/replay/run_change.h"
+#include "tools/cli/commands/replay/state_text.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/paragraph.h"
@@ -48,27 +50,6 @@ bool is_traced()
             return word != "0";
     return !std::filesystem::exists("/proc/self/status");
 }
-
-struct DebugView {
-    std::string_view what;
-    std::string (*all)(kafka::Cluster&);
-    std::string (*one)(kafka::Cluster&, std::string const&);
-};
-
-constexpr DebugView debug_views[] = {
-    {"node", view_of_cluster, view_of_node},
-    {"partition", view_of_partitions, view_of_partition},
-    {"segment", view_of_segments, view_of_segments},
-    {"group", view_of_groups, view_of_group},
-    {"quorum", view_of_quorum, nullptr},
-    {"transaction", [](kafka::Cluster& it) { return view_of_transactions(it, {}); },
-     view_of_transactions},
-    {"clients", view_of_clients, view_of_node},
-    {"disks", view_of_disks, nullptr},
-    {"violations", view_of_violations, nullptr},
-    {"records", view_of_partitions, view_of_records},
-    {"messages", [](kafka::Cluster& it) { return view_of_messages(it, {}); }, view_of_messages},
-};
 
 }  // namespace
 
@@ -129,25 +110,11 @@ std::vector<DebugSession::Command> const& DebugSession::commands()
 }
 
 DebugSession::DebugSession(NamedRun const& run, sim::Telling telling)
-    : given_(run.given), settings_(run.over_name), walk_(run.scenario, run.seed, telling)
+    : given_(run.given),
+      settings_(run.over_name),
+      telling_(telling),
+      cursor_(std::make_unique<RunCursor>(AppliedSteps{run.scenario}, run.seed, telling))
 {
-}
-
-std::pair<std::string, std::string> DebugSession::first_word_and_rest(std::string const& line)
-{
-    constexpr char const* blank = " \t\r";
-    std::size_t const begin = std::min(line.find_first_not_of(blank), line.size());
-    std::size_t const end = std::min(line.find_first_of(blank, begin), line.size());
-    std::size_t const rest = line.find_first_not_of(blank, end);
-    return {line.substr(begin, end - begin),
-            rest == std::string::npos ? ""
-                                      : line.substr(rest, line.find_last_not_of(blank) + 1 - rest)};
-}
-
-sim::Instant DebugSession::printed_time(std::string_view command, std::string text)
-{
-    std::erase(text, ' ');
-    return read_time(command, text);
 }
 
 std::vector<std::string> DebugSession::completions(std::string const& before)
@@ -159,11 +126,11 @@ std::vector<std::string> DebugSession::completions(std::string const& before)
             words.emplace_back(known.name);
         return words;
     }
-    words = names_so_far(walk_.cluster());
+    words = names_so_far(cursor_->cluster());
     if (command == "show" && rest.empty()) {
         words.insert(words.end(), {"event", "faults"});
-        for (DebugView const& view : debug_views)
-            words.emplace_back(view.what);
+        for (std::string_view const kind : kinds_of_state())
+            words.emplace_back(kind);
     }
     if (command == "run" || command == "back")
         for (kafka::Word const& event : kafka::known_events())
@@ -200,8 +167,8 @@ std::string DebugSession::help(std::string const& /*rest*/)
 
 std::string DebugSession::what_happened()
 {
-    kafka::Cluster& cluster = walk_.cluster();
-    if (walk_.over()) {
+    kafka::Cluster& cluster = cursor_->cluster();
+    if (cursor_->over()) {
         RunRecord record;
         conclude(cluster, {}, record);
         std::string doubts;
@@ -213,37 +180,37 @@ std::string DebugSession::what_happened()
             record.outcome = Outcome::inconclusive;
         return fmt::format("the run ended at {}: {}\n", sim::to_string(cluster.now()),
                            record.outcome == Outcome::held ? "ok" : to_string(record.outcome)) +
-               doubts + view_of_violations(cluster);
+               doubts + state_text(cursor_->simulation(), "violations");
     }
-    if (walk_.place() == 0)
+    if (cursor_->position() == 0)
         return "before the first event\n";
-    std::string text = numbered_lines(walk_.in_words());
+    std::string text = numbered_lines(cursor_->trace().in_words());
     if (text.empty())
         text = fmt::format("{:>14}  internal event; `step` advances to the next decision  #{}\n",
-                           sim::to_string(cluster.last().event.time), walk_.last_event());
+                           sim::to_string(cluster.last().event.time), cursor_->last_event());
     return text;
 }
 
 void DebugSession::go_on(std::function<bool()> const& enough)
 {
-    while (walk_.step() && !enough())
+    while (cursor_->step() && !enough())
         if (interrupted_flag())
             return;
 }
 
 std::string DebugSession::step(std::string const& rest)
 {
-    for (std::uint64_t i = count_or(rest, 1); i != 0 && !walk_.over() && !interrupted_flag(); --i)
-        go_on([this] { return !walk_.told().empty(); });
+    for (std::uint64_t i = count_or(rest, 1); i != 0 && !cursor_->over() && !interrupted_flag(); --i)
+        go_on([this] { return !cursor_->trace().told().empty(); });
     return what_happened();
 }
 
 std::string DebugSession::next(std::string const& rest)
 {
     std::string name = rest;
-    if (name.empty() && !walk_.in_words().empty())
-        name = walk_.in_words().front().node;
-    std::vector<std::string> const known = names_so_far(walk_.cluster());
+    if (name.empty() && !cursor_->trace().in_words().empty())
+        name = cursor_->trace().in_words().front().node;
+    std::vector<std::string> const known = names_so_far(cursor_->cluster());
     if (!rest.empty() && std::find(known.begin(), known.end(), rest) == known.end()) {
         std::string const meant =
             kafka::did_you_mean(kafka::nearest_names(rest, {known.begin(), known.end()}));
@@ -252,7 +219,7 @@ std::string DebugSession::next(std::string const& rest)
     }
     go_on([&] {
         return std::any_of(
-            walk_.told().begin(), walk_.told().end(), [&](sim::StoryEvent const& event) {
+            cursor_->trace().told().begin(), cursor_->trace().told().end(), [&](sim::StoryEvent const& event) {
                 return rest.empty() ? event.node == name : !part_about(event, name).notes.empty();
             });
     });
@@ -261,40 +228,36 @@ std::string DebugSession::next(std::string const& rest)
 
 std::string DebugSession::event(std::string const& rest)
 {
-    for (std::uint64_t i = count_or(rest, 1); i != 0 && !walk_.over() && !interrupted_flag(); --i)
-        walk_.step();
+    for (std::uint64_t i = count_or(rest, 1); i != 0 && !cursor_->over() && !interrupted_flag(); --i)
+        cursor_->step();
     return what_happened();
 }
 
 void DebugSession::go_to_event(std::uint64_t number)
 {
-    if (std::optional<std::uint64_t> const place = walk_.place_of(number)) {
-        walk_.go_to(*place);
+    if (std::optional<std::uint64_t> const place = cursor_->position_of(number)) {
+        cursor_->go_to(*place);
         return;
     }
-    std::uint64_t const here = walk_.place();
-    go_on([&] { return walk_.last_event() == number; });
-    if (walk_.place_of(number) || interrupted_flag())
+    std::uint64_t const here = cursor_->position();
+    go_on([&] { return cursor_->last_event() == number; });
+    if (cursor_->position_of(number) || interrupted_flag())
         return;
-    walk_.go_to(here);
+    cursor_->go_to(here);
     throw usage_error(fmt::format("this run has no event {}", number));
 }
 
-// Some violations are detected only at the end, so the end says where to stop: at the last event
-// of a violation's proof.
+// Some violations are detected only at the end, so the end says where to stop.
 std::string DebugSession::run_to_violation()
 {
-    std::vector<kafka::check::Violation> const& all = ending().violations();
-    auto const has_happened = [&](std::uint64_t event) {
-        std::optional<std::uint64_t> const place = walk_.place_of(event);
-        return event == 0 || (place && *place <= walk_.place());
-    };
+    std::map<std::uint64_t, std::string> by_event;
+    for (kafka::check::Violation const& violation : ending().violations())
+        if (auto const decisive = violation.decisive())
+            by_event[decisive->event] += violation_text(violation);
     std::string decided;
     go_on([&] {
-        for (kafka::check::Violation const& violation : all)
-            if (std::ranges::contains(violation.events, walk_.last_event()) &&
-                std::ranges::all_of(violation.events, has_happened))
-                decided += violation_text(violation);
+        if (auto const found = by_event.find(cursor_->last_event()); found != by_event.end())
+            decided = found->second;
         return !decided.empty();
     });
     if (decided.empty())
@@ -311,18 +274,18 @@ std::string DebugSession::run(std::string const& rest)
         return what_happened();
     }
     if (rest.front() >= '0' && rest.front() <= '9') {
-        walk_.go_to(printed_time("run", rest));
+        cursor_->go_to(printed_time("run", rest));
         std::string const last = what_happened();
-        return walk_.over() ? last
+        return cursor_->over() ? last
                             : fmt::format("{}; last event:\n{}",
-                                          sim::to_string(walk_.cluster().now()), last);
+                                          sim::to_string(cursor_->cluster().now()), last);
     }
-    conditions_.push_back(read_condition(walk_.scenario(), rest, "run"));
-    std::size_t const number = walk_.cluster().watch(*conditions_.back());
-    if (walk_.cluster().seen(number) != 0)
+    conditions_.push_back(read_condition(cursor_->simulation().steps().with_parsed_steps(), rest, "run"));
+    std::size_t const number = cursor_->cluster().watch(*conditions_.back());
+    if (cursor_->cluster().seen(number) != 0)
         return "the condition is already true\n";
-    go_on([&] { return walk_.cluster().seen(number) != 0; });
-    return (walk_.cluster().seen(number) != 0 ? "stopped, condition reached: "
+    go_on([&] { return cursor_->cluster().seen(number) != 0; });
+    return (cursor_->cluster().seen(number) != 0 ? "stopped, condition reached: "
                                               : "condition not reached: ") +
            rest + "\n" + what_happened();
 }
@@ -330,29 +293,29 @@ std::string DebugSession::run(std::string const& rest)
 std::string DebugSession::back_to(std::string const& wanted)
 {
     bool is_named = false;
-    auto const test_of_name = [&](kafka::Cluster& cluster) -> Walk::Test {
+    auto const test_of_name = [&](kafka::Cluster& cluster) -> RunCursor::Test {
         cluster.listen(
             [&](sim::StoryEvent const& event) {
                 is_named = is_named || !part_about(event, wanted).notes.empty();
             },
-            walk_.telling());
+            telling_);
         return [&] { return std::exchange(is_named, false); };
     };
-    auto const test_of_condition = [&](kafka::Cluster& cluster) -> Walk::Test {
-        conditions_.push_back(read_condition(walk_.scenario(), wanted, "back"));
+    auto const test_of_condition = [&](kafka::Cluster& cluster) -> RunCursor::Test {
+        conditions_.push_back(read_condition(cursor_->simulation().steps().with_parsed_steps(), wanted, "back"));
         return [&cluster, number = cluster.watch(*conditions_.back()),
                 before = std::uint64_t{0}]() mutable {
             return std::exchange(before, cluster.seen(number)) != cluster.seen(number);
         };
     };
-    std::uint64_t const place = std::ranges::contains(names_so_far(walk_.cluster()), wanted)
-                                    ? walk_.last_place_where(test_of_name)
-                                    : walk_.last_place_where(test_of_condition);
+    std::uint64_t const place = std::ranges::contains(names_so_far(cursor_->cluster()), wanted)
+                                    ? cursor_->last_position_where(test_of_name)
+                                    : cursor_->last_position_where(test_of_condition);
     if (interrupted_flag())
         return {};
     if (place == 0)
         return fmt::format("not found before this event: {}\n", wanted);
-    walk_.go_to(place);
+    cursor_->go_to(place);
     return what_happened();
 }
 
@@ -360,66 +323,38 @@ std::string DebugSession::back(std::string const& rest)
 {
     if (rest.find_first_not_of("0123456789") != std::string::npos)
         return back_to(rest);
-    std::uint64_t place = walk_.place();
+    std::uint64_t place = cursor_->position();
     for (std::uint64_t i = count_or(rest, 1); i != 0 && place != 0; --i)
-        place = walk_.last_told_before(place);
-    walk_.go_to(place);
+        place = cursor_->last_traced_before(place);
+    cursor_->go_to(place);
     return what_happened();
 }
 
 std::string DebugSession::why(std::string const& rest)
 {
     bool const names_event = rest.starts_with('#');
-    std::uint64_t const number = names_event ? read_event("why", rest) : walk_.last_event();
-    if (!walk_.place_of(number))
+    std::uint64_t const number = names_event ? read_event("why", rest) : cursor_->last_event();
+    if (!cursor_->position_of(number))
         throw usage_error(fmt::format("event {} has not happened yet", number),
                           fmt::format("use `run #{}` to advance to it", number));
     std::uint64_t const count = count_or(names_event ? std::string{} : rest, reasons_at_most);
-    Walk::Reasons const reasons = walk_.why(number, count + 1);
-    return (reasons.all ? "" : "  earlier causes are omitted; `why 50` shows more\n") +
+    RunCursor::Causes const reasons = cursor_->causes_of(number, count + 1);
+    return (reasons.is_complete ? "" : "  earlier causes are omitted; `why 50` shows more\n") +
            numbered_lines(reasons.events);
 }
 
 std::string DebugSession::show(std::string const& rest)
 {
-    auto const [what, name] = first_word_and_rest(rest);
-    kafka::Cluster& cluster = walk_.cluster();
-    if (what.empty())
-        return view_of_cluster(cluster);
+    std::string const what = first_word_and_rest(rest).first;
     if (what == "event") {
         std::string text;
-        for (sim::StoryEvent const& each : walk_.in_words())
+        for (sim::StoryEvent const& each : cursor_->trace().in_words())
             text += numbered_lines(each, each.notes.size());
         return text;
     }
     if (what == "faults" || what == "fault")
-        return faults().text(cluster.now());
-    std::vector<std::string_view> names{"faults"};
-    for (DebugView const& view : debug_views) {
-        names.push_back(view.what);
-        // "partitions" is as good as "partition", and so is "p".
-        if (!view.what.starts_with(what) && what != std::string{view.what} + "s")
-            continue;
-        if (name.empty() || view.one == nullptr)
-            return view.all(cluster);
-        std::string const text = view.one(cluster, name);
-        if (text.empty())
-            throw usage_error(fmt::format("{} \"{}\" does not exist at this time", view.what, name),
-                              fmt::format("`show {}` lists the names", view.what));
-        return text;
-    }
-    // `show orders-0`, `show broker-1`
-    for (auto const& one : {view_of_node, view_of_partition, view_of_group, view_of_transactions})
-        if (std::string const text = one(cluster, rest); !text.empty())
-            return text;
-    std::string const kinds = kafka::quoted_list(names, "and");
-    std::vector<std::string> const known = names_so_far(cluster);
-    names.insert(names.end(), known.begin(), known.end());
-    std::string const meant = kafka::did_you_mean(kafka::nearest_names(rest, names));
-    throw usage_error(fmt::format("cannot show \"{}\"", rest),
-                      meant.empty()
-                          ? fmt::format("choose {}, or a name such as broker-1 or orders-0", kinds)
-                          : meant);
+        return faults().text(cursor_->cluster().now());
+    return state_text(cursor_->simulation(), rest);
 }
 
 std::string DebugSession::gdb_command(std::uint64_t event) const
@@ -437,21 +372,24 @@ std::string DebugSession::gdb_command(std::uint64_t event) const
 
 std::string DebugSession::break_at(std::uint64_t event)
 {
+    if (!edits_.empty() && !is_traced())
+        throw usage_error("a new process would not have the changes of this run",
+                          "`save` it, and debug that file");
     go_to_event(event);
     if (!is_traced())
         return what_happened() +
                fmt::format("no debugger is attached; this command starts gdb and stops in the "
                            "event's handler (a debug build also shows the source):\n  {}\n",
                            gdb_command(event));
-    walk_.go_to(walk_.place() - 1);
+    cursor_->go_to(cursor_->position() - 1);
     std::raise(SIGTRAP);  // The event is handled next.
-    walk_.step();
+    cursor_->step();
     return what_happened();
 }
 
 std::string DebugSession::gdb(std::string const& rest)
 {
-    return break_at(rest.empty() ? walk_.last_event() : read_event("gdb", rest));
+    return break_at(rest.empty() ? cursor_->last_event() : read_event("gdb", rest));
 }
 
 std::string DebugSession::quit(std::string const& /*rest*/)

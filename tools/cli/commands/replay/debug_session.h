@@ -7,11 +7,10 @@
 #include <memory>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "tools/cli/commands/replay/applied_faults.h"
-#include "tools/cli/commands/replay/walk.h"
+#include "tools/cli/commands/replay/run_cursor.h"
 #include "tools/cli/runner/loading/named_run.h"
 
 namespace odradek::cli {
@@ -22,6 +21,8 @@ public:
 
     // What a command has to say. UserError for one that cannot be understood or carried out.
     std::string perform(std::string const& line);
+    // `skip N`, `move N TIME` or steps; see run_change.h.
+    std::string change(std::string const& text);
     // The words that can follow this beginning of a line.
     std::vector<std::string> completions(std::string const& before);
     bool ended() const { return ended_; }
@@ -33,8 +34,8 @@ private:
     struct Command;
     // What `undo` returns to.
     struct Edit {
-        Walk::Branch before;
-        std::uint64_t place{0};
+        AppliedSteps before;
+        std::uint64_t position{0};
         sim::Instant time;
         std::string command;
     };
@@ -57,13 +58,11 @@ private:
     std::string move(std::string const& rest);
     std::string undo(std::string const& rest);
     std::string save(std::string const& rest);
-    std::string switch_to(kafka::Scenario const& changed, std::string command);
+    void restart(AppliedSteps const& steps);
     void require_own_clients(std::string_view command) const;
     kafka::Cluster const& ending();
     AppliedFaults faults();
 
-    static std::pair<std::string, std::string> first_word_and_rest(std::string const& line);
-    static sim::Instant printed_time(std::string_view command, std::string text);  // "1.5 s" too.
     std::string run_to_violation();
     std::string back_to(std::string const& wanted);
     // On until `enough` says so after an event, or the run is over.
@@ -74,7 +73,8 @@ private:
 
     std::string given_;
     std::string settings_;  // What was said over the run's name.
-    Walk walk_;
+    sim::Telling telling_;
+    std::unique_ptr<RunCursor> cursor_;
     std::vector<std::shared_ptr<kafka::Condition const>> conditions_;
     std::vector<Edit> edits_;
     bool ended_{false};

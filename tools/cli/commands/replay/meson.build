@@ -1,12 +1,15 @@
 sources += files(
   'applied_faults.cpp',
+  'checkpoints.cpp',
   'debug.cpp',
   'debug_branches.cpp',
   'debug_session.cpp',
   'diff.cpp',
+  'internals_text.cpp',
   'narrow_text.cpp',
   'program_change.cpp',
   'replay.cpp',
-  'views.cpp',
-  'walk.cpp',
+  'run_change.cpp',
+  'run_cursor.cpp',
+  'state_text.cpp',
 )

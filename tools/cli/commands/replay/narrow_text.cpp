@@ -1,8 +1,11 @@
 #include "tools/cli/commands/replay/narrow_text.h"
 
 #include <algorithm>
+#include <functional>
 
 #include "sim/trace/one_line.h"
+#include "tools/cli/output/paragraph.h"
+#include "tools/cli/output/table.h"
 
 namespace odradek::cli {
 
@@ -52,6 +55,41 @@ std::string in_narrow_lines(std::string_view text)
         text.remove_prefix(std::min(end + 1, text.size()));
     }
     return narrow;
+}
+
+static std::string rows_as_paragraphs(TextRows const& rows)
+{
+    constexpr std::size_t longest_name = 20;
+    bool const has_titles = rows.front().front().empty();
+    std::size_t width = 0;
+    for (std::vector<std::string> const& row : rows)
+        width = std::max(width, row.front().size());
+    std::size_t const margin = width > longest_name ? 4 : width + 4;
+    std::string text;
+    for (std::size_t i = has_titles ? 1 : 0; i < rows.size(); ++i) {
+        std::string words;
+        for (std::size_t column = 1; column < rows[i].size(); ++column) {
+            if (rows[i][column].empty())
+                continue;
+            words += words.empty() ? "" : ", ";
+            words += has_titles ? rows.front()[column] + " " : "";
+            words += rows[i][column];
+        }
+        text += paragraph("  " + rows[i].front(), margin, words, narrow_width);
+    }
+    return text;
+}
+
+std::string narrow_table(TextRows const& rows)
+{
+    std::vector<std::size_t> widths;
+    for (std::vector<std::string> const& row : rows) {
+        widths.resize(std::max(widths.size(), row.size()));
+        for (std::size_t i = 0; i < row.size(); ++i)
+            widths[i] = std::max(widths[i], row[i].size());
+    }
+    std::size_t const width = std::ranges::fold_left(widths, 2 * widths.size(), std::plus{});
+    return width > narrow_width ? rows_as_paragraphs(rows) : aligned_text(rows, "l");
 }
 
 }  // namespace odradek::cli

@@ -13,6 +13,8 @@
 
 #include "model/cluster/cluster.h"
 #include "model/cluster/findings/finding_list.h"
+#include "model/scenario/units.h"
+#include "tools/cli/commands/replay/applied_faults.h"
 #include "tools/cli/commands/replay/program_change.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
@@ -30,6 +32,7 @@
 #include "tools/cli/runner/results/summary.h"
 #include "tools/cli/runner/runs/arguments.h"
 #include "tools/cli/runner/runs/causes.h"
+#include "tools/library/applied_steps.h"
 
 namespace odradek::cli {
 
@@ -164,8 +167,13 @@ NamedRun run_to_replay(ReplayArguments const& arguments)
     Cluster cluster(run.scenario, run.seed);
     if (auto const moment = moment_of(arguments, run); moment.given() && !arguments.then.empty())
         run_to(cluster, moment);
-    refuse_change_of_program_run(run, {arguments.seed, "", arguments.set}, arguments.then,
-                                 cluster.now());
+    std::vector<std::string> steps;
+    for (std::string const& change : arguments.then) {
+        if (read_fault_edit(change))
+            refuse_change_of_served_run("--then");
+        steps.push_back(steps_in_change(change));
+    }
+    refuse_change_of_program_run(run, {arguments.seed, "", arguments.set}, steps, cluster.now());
 }
 
 // A replay runs in memory and with the checks of this build, so it cannot clear a run that failed
@@ -223,8 +231,10 @@ public:
                                                         : repeat();
         std::fflush(stdout);
         if (!arguments_.quiet && stopped_)
-            fmt::print(stderr, "to inspect this state: odradek debug {}{}, and then `run {}`\n",
-                       shell_word(run_.given), run_.over_name, place_in_debug());
+            fmt::print(stderr, "to inspect this state: odradek debug {}{} {}\n",
+                       shell_word(run_.given), run_.over_name,
+                       moment_.event ? fmt::format("--event {}", *moment_.event)
+                                     : "--until " + kafka::duration_text(*moment_.time - sim::Instant{}));
         fmt::print(stderr, "repeat: {}\n", command());
         return code;
     }
@@ -235,13 +245,6 @@ private:
         cluster.listen(
             [this](sim::StoryEvent const& event) { fmt::print("{}", choice_.lines_of(event)); },
             arguments_.verbose ? sim::Telling::everything : sim::Telling::decisions);
-    }
-
-    // As its `run` takes it.
-    std::string place_in_debug() const
-    {
-        std::string const& event = arguments_.event;
-        return event.empty() || event.starts_with('#') ? arguments_.until + event : "#" + event;
     }
 
     std::string command() const
@@ -351,6 +354,7 @@ private:
                 "--set changes the run from the start, while --then changes it midway");
         RunRecord as_it_was = new_record(run_);
         RunRecord with_it = new_record(run_);
+        NamedRun changed = run_;
         std::string where;
         bool finished = true;
         keep_failure(as_it_was, [&] {
@@ -360,8 +364,7 @@ private:
             if (!finished)
                 return;
             where = fmt::format("from {} on", sim::to_string(cluster.now()));
-            Cluster other = cluster;
-            keep_failure(with_it, [&] { finished = run_with_steps(other, with_it); });
+            keep_failure(with_it, [&] { finished = run_with_changes(cluster, changed, with_it); });
             if (!finished)
                 return;
             finished = run_to(cluster, {});
@@ -372,18 +375,34 @@ private:
         if (where.empty())
             return repeat();  // It breaks before that moment, and says why.
         check_beginning(as_it_was.result.digest, run_.saved && run_.saved->complete);
-        return compare(run_, as_it_was, std::move(with_it),
+        return compare(changed, as_it_was, std::move(with_it),
                        fmt::format("{}: {}", where, fmt::join(arguments_.then, ", ")));
     }
 
-    bool run_with_steps(Cluster& other, RunRecord& record)
+    // `changed` gets the scenario in which faults have been skipped or moved.
+    bool run_with_changes(Cluster const& start, NamedRun& changed, RunRecord& record)
     {
-        auto scenario = run_.scenario;
-        for (std::string const& steps : arguments_.then)
-            scenario = with_more_steps(*scenario, steps, other.now(), "--then");
+        auto cluster = std::make_unique<Cluster>(start);
+        AppliedSteps steps(run_.scenario);
+        for (std::string const& change : arguments_.then) {
+            std::optional<FaultEdit> const edit = read_fault_edit(change);
+            if (!edit) {
+                steps.add_timeline(steps_in_change(change), "--then", *cluster);
+                continue;
+            }
+            if (!run_to(*cluster, {}))
+                return false;
+            changed.scenario = AppliedFaults(*cluster, steps.with_parsed_steps()).edited(*edit);
+            changed.alone.variants.front().scenario = changed.scenario;
+            steps = AppliedSteps(changed.scenario);
+            cluster = std::make_unique<Cluster>(changed.scenario, run_.seed);
+            cluster->track_delays();
+            if (!run_to(*cluster, {start.now(), {}, ""}))
+                return false;
+        }
+        Cluster& other = *cluster;
         if (story_)
             tell_story(other);
-        other.lengthen_timeline(scenario);
         bool const finished = run_to(other, {});
         if (story_)
             fmt::print("\n");
@@ -478,10 +497,11 @@ static void replay_options(Options& options, ReplayArguments& a)
     options.value("--until", a.until, "TIME", "Stop at this virtual time, such as 9.5s.");
     options.value("--event", a.event, "N", "Stop after event N.");
     options.json_value(
-        "--then", a.then, "STEP|FILE",
-        "Inject a timeline step, such as {\"do\":\"crash\",\"target\":\"broker:2\"}, or a file of "
-        "steps at the --until or --event point, then continue. A step without a trigger runs "
-        "immediately. May be repeated.");
+        "--then", a.then, "CHANGE",
+        "Change the run at the --until or --event point, then continue. CHANGE is a timeline step, "
+        "such as {\"do\":\"crash\",\"target\":\"broker:2\"}, a file of steps, or the "
+        "debugger's `skip N` or `move N TIME`. A step without a trigger runs immediately. May be "
+        "repeated.");
     options.value(
         "--set", a.set, "/POINTER=VALUE",
         "Override a scenario field and compare the result with the original run. May be repeated.");

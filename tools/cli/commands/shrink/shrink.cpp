@@ -256,6 +256,17 @@ void run_to_the_end(Scenario& scenario, ShrinkTarget const& breach)
             scenario.expect.allow.push_back(one);
 }
 
+// The fix for a property or a bound can be to avoid any of the events that lead to it.
+void add_situation(Failing const& smallest, Shrunk& shrunk)
+{
+    if (!smallest.breach.is_violation() || smallest.breach.kind == kafka::FindingKind::property)
+        return;
+    std::vector<kafka::shrink::FailedSeed> failures = shrunk.rate->examples;
+    failures.push_back({*smallest.scenario.run.seed, smallest.breach.decisive_time()});
+    shrunk.after.expect.sometimes =
+        kafka::shrink::situation_of(shrunk.after, smallest.spot, failures);
+}
+
 }  // namespace
 
 static ExitCode shrink(ShrinkArguments const& arguments)
@@ -302,8 +313,10 @@ static ExitCode shrink(ShrinkArguments const& arguments)
     // After a fix, the file must not pass because a step has lost its effect.
     for (kafka::Step& step : shrunk.after.timeline)
         step.optional = step.optional && shrunk.stopped_early;
-    if (shrunk.rate)
+    if (shrunk.rate) {
         shrunk.after.run.seeds = shrunk.rate->seeds_needed();
+        add_situation(smallest, shrunk);
+    }
     give_words(shrunk.after, shrunk.breach, start, shrunk.file);
     if (!shrunk.file.empty())
         shrunk.file = write_output(shrunk.file, kafka::concise_json(shrunk.after));

@@ -134,6 +134,7 @@ std::optional<Failing> Shrinking::fail(Scenario scenario, std::uint64_t seed,
     scenario.run.max_events = std::min(scenario.run.max_events, most);
     RunRequest request;
     request.seed = seed;
+    request.skips_backlog_trials = cause_.breach.kind != kafka::FindingKind::backlog;
     if (cause_.breach.stops_run) {
         // It is over when that is broken; the end is not judged.
         request.enough = {cause_.breach.name};
@@ -409,7 +410,7 @@ std::optional<FailureRate> Shrinking::measure_rate()
     constexpr std::uint64_t most_runs = 600;
     constexpr std::uint64_t enough_failures = 5;
     FailureRate rate;
-    std::vector<char> fails(most_runs);
+    std::vector<std::optional<sim::Instant>> decided(most_runs);
     std::atomic<bool> stop{out_of_time_};
     std::atomic<bool> is_cancelled{false};
     auto const is_enough = [&] {
@@ -420,13 +421,15 @@ std::optional<FailureRate> Shrinking::measure_rate()
         most_runs, plan_.jobs,
         [&](std::size_t i) {
             std::uint64_t events = 0;
-            fails[i] = fail(smallest_.scenario, first_seed + i, is_cancelled, events) ? 1 : 0;
+            if (auto const failing = fail(smallest_.scenario, first_seed + i, is_cancelled, events))
+                decided[i] = failing->breach.decisive_time();
         },
         [&](std::size_t i) {
             if (is_enough() || is_cancelled)
                 return;
             ++rate.tried;
-            rate.failed += fails[i] != 0 ? 1 : 0;
+            if (decided[i] && ++rate.failed <= enough_failures)
+                rate.examples.push_back({first_seed + i, *decided[i]});
             stop = is_enough();
         },
         [&] {

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "model/analysis/shrink/simpler.h"
+#include "model/analysis/shrink/situation.h"
 #include "model/scenario/scenario.h"
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/commands/shrink/target.h"
@@ -28,6 +29,7 @@ struct Failing {
 struct FailureRate {
     std::uint64_t failed{0};
     std::uint64_t tried{0};
+    std::vector<kafka::shrink::FailedSeed> examples;  // The first few.
 
     // So many seeds miss the failure less than once in 1,000 times.
     std::int64_t seeds_needed() const;

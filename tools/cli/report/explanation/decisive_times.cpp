@@ -1,23 +1,21 @@
 #include "tools/cli/report/explanation/decisive_times.h"
 
 #include <algorithm>
-#include <sstream>
 
 namespace odradek::cli {
 
-DecisiveTimes decisive_times(kafka::Finding const& violation, sim::Instant end)
+DecisiveTimes evidence_times(kafka::Finding const& violation)
 {
     DecisiveTimes times{violation.time};
-    // Each line of evidence begins with its time: "40.013816 s". It was rounded down.
-    for (std::string const& line : violation.because) {
-        std::istringstream text(line);
-        std::uint32_t seconds = 0;
-        std::uint32_t microseconds = 0;
-        if (text >> seconds && text.get() == '.' && text >> microseconds)
-            times.insert({(std::int64_t{seconds} * 1'000'000 + microseconds) * 1000 + 999});
-    }
-    times.erase(times.lower_bound(end), times.end());
-    return times.empty() ? DecisiveTimes{end} : times;
+    for (kafka::check::Moment const& moment : violation.evidence)
+        times.insert(moment.time);
+    return times;
+}
+
+DecisiveTimes decisive_times(DecisiveTimes evidence, sim::Instant end)
+{
+    evidence.erase(evidence.lower_bound(end), evidence.end());
+    return evidence.empty() ? DecisiveTimes{end} : evidence;
 }
 
 std::int64_t weighted_distance(DecisiveTimes const& times, sim::Instant from, sim::Instant to)

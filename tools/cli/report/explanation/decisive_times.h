@@ -15,9 +15,10 @@ namespace odradek::cli {
 
 using DecisiveTimes = std::set<sim::Instant>;
 
-// The times of the violation and of its evidence. Never empty. A check at or after `end` only
-// notices a violation, so `end` is returned only if there is no earlier time.
-DecisiveTimes decisive_times(kafka::Finding const& violation, sim::Instant end);
+DecisiveTimes evidence_times(kafka::Finding const& violation);  // Also that of its detection.
+// Never empty. A check at or after `end` only notices a violation, so `end` is returned only if
+// there is no earlier time.
+DecisiveTimes decisive_times(DecisiveTimes evidence, sim::Instant end);
 
 // Nanoseconds from an interval to the nearest time. Causes precede their effects, so the distance
 // of an interval after that time counts several times.

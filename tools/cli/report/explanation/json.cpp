@@ -66,6 +66,8 @@ Json complaint_json(kafka::Finding const& complaint)
     json["count"] = complaint.count;
     json["unit"] = complaint.unit;
     json["time"] = to_string(complaint.time);
+    if (complaint.decisive)
+        json["decisiveEvent"] = complaint.decisive->event;
     json["expected"] = complaint.is_allowed();
     return json;
 }

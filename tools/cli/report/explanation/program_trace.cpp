@@ -32,7 +32,8 @@ public:
         : cluster_(cluster),
           records_(cluster),
           follower_(cluster, violation.item_id, full ? 600 : 12),
-          times_(decisive_times(violation, kafka::explain::planned_settle(cluster.scenario()))),
+          times_(decisive_times(evidence_times(violation),
+                                kafka::explain::planned_settle(cluster.scenario()))),
           scale_(full ? 50 : 1),
           shows_polling_(
               full ||

@@ -1,5 +1,7 @@
 #include "tools/cli/report/explanation/question.h"
 
+#include <algorithm>
+#include <ranges>
 #include <string>
 
 #include <fmt/format.h>
@@ -19,6 +21,23 @@ using kafka::subject;
 using MatterKind = kafka::Matter::Kind;
 using kafka::explain::Question;
 
+void add_events(kafka::Finding const& complaint, Question& question)
+{
+    for (std::size_t i = 0; i < complaint.events.size(); ++i) {
+        // Without words it only says that it was noticed there, and when is in the headline.
+        std::string const words = complaint.has_event_per_fact() ? complaint.facts[i] : "";
+        question.proof.push_back({complaint.events[i], words, words.empty()});
+    }
+}
+
+void add_decisive_event(kafka::Finding const& complaint, Question& question)
+{
+    for (auto const& [moment, fact] : std::views::zip(complaint.evidence, complaint.facts))
+        if (moment == complaint.decisive &&
+            !std::ranges::contains(question.proof, moment.event, &Question::Proof::event))
+            question.proof.push_back({moment.event, fact});
+}
+
 Question question_of(kafka::Finding const& complaint)
 {
     Question question;
@@ -28,11 +47,7 @@ Question question_of(kafka::Finding const& complaint)
             question.about.insert(subject(MatterKind::partition, *partition));
     if (complaint.name == "controller-present")
         question.about.insert(subject(MatterKind::quorum));
-    for (std::size_t i = 0; i < complaint.events.size(); ++i) {
-        // Without words it only says that it was noticed there, and when is in the headline.
-        std::string const words = complaint.has_event_per_fact() ? complaint.facts[i] : "";
-        question.proof.push_back({complaint.events[i], words, words.empty()});
-    }
+    add_events(complaint, question);
     return question;
 }
 
@@ -122,7 +137,15 @@ Question question_about(kafka::Finding const& complaint, kafka::explain::Prospec
         name_what_it_is_about(complaint, run, question);
     else if (!complaint.has_event_per_fact())
         add_lives(complaint, run, question);
+    question.to_the_end = question.proof.empty();  // Only the final state has shown it.
+    add_decisive_event(complaint, question);
     return question;
+}
+
+void add_proof(kafka::Finding const& violation, Question& question)
+{
+    add_events(violation, question);
+    add_decisive_event(violation, question);
 }
 
 }  // namespace odradek::cli

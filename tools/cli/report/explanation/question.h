@@ -10,5 +10,7 @@ namespace odradek::cli {
 // Repeats the run where the judge did not say what became of a record that he names.
 kafka::explain::Question question_about(kafka::Finding const& complaint,
                                         kafka::explain::Prospect const& run);
+// Only adds the events that the violation itself names.
+void add_proof(kafka::Finding const& violation, kafka::explain::Question& question);
 
 }  // namespace odradek::cli

@@ -321,6 +321,9 @@ void read_violations(Json const& json, RunRecord& record)
         violation.parts = read_message_parts(each);
         violation.because = each.at("because").get<std::vector<std::string>>();
         violation.events = each.at("events").get<decltype(violation.events)>();
+        if (auto const decisive = each.find("decisive"); decisive != each.end())
+            violation.decisive = {sim::Instant{decisive->at("timeNs").get<std::int64_t>()},
+                                  decisive->at("event").get<std::uint64_t>()};
         violation.partition = each.at("partition");
         if (each.at("expected"))
             violation.allow();

@@ -331,6 +331,8 @@ Json violations_json(RunRecord const& run)
             {"because", violation.because},
             {"events", violation.events},
         });
+        if (auto const& decisive = violation.decisive)
+            list.back()["decisive"] = {{"event", decisive->event}, {"timeNs", decisive->time.ns}};
         if (!violation.subject.group.empty())
             list.back()["group"] = violation.subject.group;
         if (!violation.subject.workload.empty())

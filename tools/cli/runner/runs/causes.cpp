@@ -72,13 +72,14 @@ std::vector<sim::StoryEvent> Hearing::in_words() const
 
 std::vector<sim::StoryEvent> tell_events(kafka::Cluster& cluster,
                                          std::vector<std::uint64_t> numbers, std::uint64_t position,
-                                         sim::Telling telling)
+                                         sim::Telling telling, std::function<bool()> const& step)
 {
     std::sort(numbers.begin(), numbers.end());
     Hearing hearing;
     hearing.attach(cluster, telling);
     std::vector<sim::StoryEvent> events;
-    while (cluster.events_handled() < position && hearing.step())
+    for (; cluster.events_handled() < position && (step ? step() : cluster.step());
+         hearing.forget())
         if (std::binary_search(numbers.begin(), numbers.end(), cluster.last().event.seq))
             for (sim::StoryEvent& event : hearing.in_words())
                 events.push_back(std::move(event));

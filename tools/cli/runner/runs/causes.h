@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -42,6 +43,7 @@ public:
     void attach(kafka::Cluster& cluster, sim::Telling telling);
     // One step of the cluster that it is attached to; the same answer.
     bool step();
+    void forget() { told_.clear(); }  // For a caller that steps the cluster itself.
     // What somebody had to say.
     std::vector<sim::StoryEvent> const& told() const { return told_; }
     // The same; when nobody had anything to say, what came to whom. Empty: to nobody.
@@ -53,10 +55,11 @@ private:
 };
 
 // Runs the cluster on until so many events are handled, and puts those of `numbers` into words, in
-// the order in which they happen.
+// the order in which they happen. `step` replaces Cluster::step().
 std::vector<sim::StoryEvent> tell_events(kafka::Cluster& cluster,
                                          std::vector<std::uint64_t> numbers, std::uint64_t position,
-                                         sim::Telling telling);
+                                         sim::Telling telling,
+                                         std::function<bool()> const& step = {});
 
 // What goes round and round with nothing to say, as a timer does, or somebody who tries again and
 // again, is told once, where it ended.

@@ -163,6 +163,8 @@ void attach_listeners(kafka::Cluster& cluster, RunRequest const& request)
         cluster.keep_history();
     if (request.tracks_delays)
         cluster.track_delays();
+    if (request.skips_backlog_trials)
+        cluster.skip_backlog_trials();
 }
 
 void finish_run(kafka::Cluster& cluster, RunRequest const& request, Watch& watch, RunRecord& record)

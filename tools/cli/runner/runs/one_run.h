@@ -40,6 +40,7 @@ struct RunRequest {
     // Is given what clients did and were told, when the run is over; empty: nobody asks.
     std::function<void(kafka::history::History const&)> history{};
     bool tracks_delays{false};  // See Cluster::track_delays().
+    bool skips_backlog_trials{false};
 };
 
 enum class Outcome : std::uint8_t {

@@ -105,7 +105,8 @@ void record_request_times(kafka::Cluster& cluster, RequestTimes& times)
 FaultSchedule::FaultSchedule(std::shared_ptr<kafka::Scenario const> const& recorded,
                              std::uint64_t seed, kafka::Finding const& violation,
                              std::optional<std::size_t> setup_steps)
-    : decisive_(decisive_times(violation, kafka::explain::planned_settle(*recorded)))
+    : decisive_(
+          decisive_times(evidence_times(violation), kafka::explain::planned_settle(*recorded)))
 {
     std::size_t const declared =
         recorded->timeline.size() + (recorded->chaos ? recorded->chaos->faults.size() : 0);

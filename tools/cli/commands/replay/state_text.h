@@ -1,0 +1,19 @@
+// The answers of `show`. They format a simulation's View, and add the internals that it leaves out.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tools/cli/commands/replay/checkpoints.h"
+
+namespace odradek::cli {
+
+// `what` is empty, a kind with an optional name, or a name alone. Throws a UserError if there is no
+// such thing.
+std::string state_text(SimulationState const& simulation, std::string const& what);
+std::vector<std::string_view> kinds_of_state();
+
+std::string violation_text(kafka::check::Violation const& violation);
+
+}  // namespace odradek::cli
