@@ -222,9 +222,7 @@ private:
             if (is_inert || lists_name(structural_keys, name))
                 continue;
             UserSetting& setting = add_key(part, name, value);
-            setting.is_deliberate =
-                lists_name(deliberate_values, fmt::format("{}={}", name, value)) ||
-                lists_name(placement_keys, name);
+            setting.is_deliberate = is_deliberate_value(name, value) || lists_name(placement_keys, name);
             if (key != nullptr)
                 describe_key(setting, *key, part);
         }
@@ -249,8 +247,7 @@ private:
             if (usual == value)
                 continue;
             UserSetting& setting = add_key(part, name, value);
-            setting.is_deliberate =
-                lists_name(deliberate_values, fmt::format("{}={}", key->name(), value));
+            setting.is_deliberate = is_deliberate_value(key->name(), value);
             setting.mechanism = key->mechanism;
             setting.default_value = usual;
         }
@@ -384,6 +381,11 @@ private:
 };
 
 }  // namespace
+
+bool is_deliberate_value(std::string_view key, std::string_view value)
+{
+    return lists_name(deliberate_values, fmt::format("{}={}", key, value));
+}
 
 std::vector<UserSetting> user_settings(Scenario scenario)
 {

@@ -27,5 +27,7 @@ struct UserSetting : Change {
 };
 
 std::vector<UserSetting> user_settings(Scenario scenario);
+// The value protects data, or describes the application, as min.insync.replicas=2 does.
+bool is_deliberate_value(std::string_view key, std::string_view value);
 
 }  // namespace odradek::kafka::explain

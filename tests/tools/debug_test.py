@@ -89,6 +89,27 @@ class Violations(Case):
                 self.assertIn("truncates its log", text)
                 self.assertTrue(at + 15 <= time < 30, text)
 
+    def test_all_tools_lead_to_the_same_decisive_event(self):
+        runs = [lost_write(5), late_request(8, 4)]
+        for name in EXHIBITS:
+            runs.append(json.loads(odradek("shrink", "--exhibit", name, "--as-it-was").stdout))
+        for scenario in runs:
+            with self.subTest(scenario["name"]):
+                violations = first_run(scenario)["violations"]
+                self.assertTrue(violations)
+                stops = self.session(scenario, *["run"] * len(violations))
+                odradek("run", "run.json", "--report", "html:r.html", cwd=self.folder, code=None)
+                page = (self.folder / "r.html").read_text()
+                [report] = json.loads(re.search(r'id="report">(.*?)</script>', page, re.S)[1])["runs"]
+                for one in violations:
+                    decisive = one["decisive"]
+                    self.assertRegex(stops, rf"violation\n.*?  #{decisive['event']}\n")
+                    self.assertIn((one["name"], decisive["timeNs"] // 1000),
+                                  [(shown["law"], shown["t"]) for shown in report["findings"]])
+                explained = call_json("explain", scenario, "--time-budget=1ms", code=0)[1]
+                self.assertIn(explained["violation"]["decisiveEvent"],
+                              [step["event"] for step in explained["steps"] if not step["aside"]])
+
 
 class Moving(Case):
     def test_back_finds_what_run_has_passed(self):
@@ -195,6 +216,25 @@ class Branches(Case):
             self.assertEqual(text, "odradek run branch.json\n")
             odradek("run", "branch.json", cwd=self.folder, code=code)
 
+    def test_replay_and_debug_take_the_same_changes(self):
+        scenario = late_request(10, 6)
+        kill = json.dumps({"do": "kill-client", "target": "client:p", "for": "1s"})
+        for changes, code in ((["skip 2"], 0), (["move 2 25s"], 0), (["skip 2", kill], 1),
+                              ([f"do {kill}", "skip 1"], 0), (["move 2 10.95s"], 1)):
+            with self.subTest(changes):
+                options = ["--until=10.95s", *[f"--then={change}" for change in changes]]
+                typed = [f"do {one}" if one == kill else one for one in changes]
+                session = self.session(scenario, "run 10.95s", *typed, "run")
+                self.assertIn("key-order" if code else ": ok", session)
+                self.assertEqual(session, odradek("debug", "run.json", *options, input="run\n",
+                                                  cwd=self.folder).stdout)
+                odradek("replay", "run.json", *options, cwd=self.folder, code=code)
+
+    def test_a_step_that_the_cluster_cannot_apply_is_refused(self):
+        quota = {"do": "quota", "with": {"clientId": "p", "producer_byte_rate": 100}}
+        self.assertIn("without quotas", self.session(shop(), "run 5s", "do " + json.dumps(quota),
+                                                     code=65))
+
 
 class Causes(Case):
     def causes(self, scenario):
@@ -267,6 +307,19 @@ class RegressionTests(Case):
         rate = shrunk["otherSeeds"]["failed"] / shrunk["otherSeeds"]["tried"]
         self.assertLess((1 - rate) ** shrunk["scenario"]["run"].get("seeds", 1), 0.001)
         call("run", shrunk["scenario"], "--set=/workloads/p/config/enable.idempotence=true", code=0)
+
+    def test_after_the_fix_the_file_passes_only_if_the_leader_is_still_replaced(self):
+        for at, broker in ((5, 2), (9, 3)):
+            scenario = lost_write(at)
+            scenario["topics"]["in"] = {"assignment": {"0": [broker, 1, 5 - broker]}}
+            scenario["timeline"][0]["between"][0] = f"broker:{broker}"
+            scenario["cluster"]["config"]["min.insync.replicas"] = 2
+            small = call_json("shrink", scenario, "--violation=lost-write", code=0)[1]["scenario"]
+            self.assertEqual(small["cluster"]["config"]["min.insync.replicas"], 2)
+            fix = "--set=/workloads/p/config/acks=all"
+            call("run", small, fix, code=0)
+            missed = call("run", small, fix, "--set=/timeline/0/for=1s", code=2)
+            self.assertIn("not reached", missed.stdout)
 
     def test_the_idle_time_before_a_fault_goes(self):
         scenario = lost_write(570)

@@ -40,9 +40,9 @@ SCENARIOS = {name: fields | {"name": name} for name, fields in {
     "pipeline": scenario({
         "p": producer(), "g": group(COMMITTED, "out"),
         "t": {"type": "transform", "group": "t", "members": 2, "topics": ["in"], "to": "out",
-              "consumerConfig": COMMITTED}}, kafka="3.5", checks=("key-order",)),
-    "zookeeper": scenario({"p": producer({"acks": 1}), "g": group()}, kafka="3.4",
-                          controllers={"mode": "zookeeper", "count": 3}),
+              "consumerConfig": COMMITTED}}, kafka="3.9", checks=("key-order",)),
+    "zookeeper": scenario({"p": producer({"acks": 1}), "g": group()}, kafka="3.9",
+                          controllers={"mode": "zookeeper"}),
     "one-copy": scenario({"p": producer(), "g": group()}, {"min.insync.replicas": 1}, "3.9"),
     "latest": scenario({"p": producer(start="5s"),
                         "g": group({"auto.offset.reset": "latest", "group.protocol": "consumer",
@@ -56,4 +56,16 @@ SCENARIOS["retention"]["cluster"]["config"] |= {"log.retention.check.interval.ms
                                                 "log.initial.task.delay.ms": 0}
 
 # The values of --set that remove each cause.
-REMEDIES: dict[str, list[str]] = {}
+REMEDIES = {
+    "acks-1": ["/workloads/p/config/acks=all"],
+    "no-idempotence": ["/workloads/p/config/acks=all",
+                       "/workloads/p/config/enable.idempotence=true"],
+    "request-outlives-producer": ["/workloads/p/config/transactional.id=p"],
+    "unclean-election": ["/topics/in/config/unclean.leader.election.enable=false"],
+    "offset-reset": ["/workloads/g/config/auto.offset.reset=earliest"],
+    "retention-too-short": ["/topics/in/config/retention.ms=604800000"],
+    "pre-vote": ["/run/kafka=4.0"],
+    "late-end-without-epochs": ["/run/kafka=4.0"],
+} | {switch: [f"/protocol/{switch}=on"] for switch in (
+    "commits-in-order", "leadership-awaits-registration", "producer-begins-at-zero",
+    "share-start-persisted")}

@@ -22,6 +22,7 @@ from failure_scenarios import REMEDIES, SCENARIOS, Json
 
 SEEDS = range(1, 201)
 SHRUNK = 30
+PORTION = 20
 
 
 class Failure(NamedTuple):
@@ -49,7 +50,8 @@ def cause_names(violation: Json) -> list[str]:
 
 
 def remedy_options(failure: Failure) -> list[str]:
-    return [f"--set={value}" for cause in failure.causes for value in REMEDIES.get(cause, [])]
+    return [f"--set={value}" for value in sorted(
+        {value for cause in failure.causes for value in REMEDIES.get(cause, [])})]
 
 
 def edits_of(scenario: Json) -> dict[str, Json]:
@@ -72,7 +74,7 @@ class Benchmark:
             [self.program, command, self.folder / f"{name}.json", "--format=json", "--jobs=1",
              *options], capture_output=True, text=True, check=False)
         if done.returncode not in (0, 1, 2):
-            sys.exit(f"{command} {name} {' '.join(options)}: {done.stderr}")
+            sys.exit(f"{command} {name} {' '.join(options)}: {done.stdout}{done.stderr}")
         result: Json = json.loads(done.stdout)
         return result
 
@@ -117,6 +119,16 @@ class Benchmark:
             print("remains:", failure)
         print(f"without their causes, {sum(removed)} of {len(failures)} failures are gone")
 
+    def fails(self, name: str, scenario: Json, violation: str) -> bool:
+        """Runs the scenario's seeds in portions, because the first violation is enough."""
+        self.write(name, scenario)
+        first = scenario["run"]["seed"]
+        seeds = range(first, first + scenario["run"].get("seeds", 1))
+        return any(one["name"] == violation
+                   for portion in itertools.batched(seeds, PORTION, strict=False)
+                   for one in self.violations(name, f"--set=/run/seed={portion[0]}",
+                                              f"--set=/run/seeds={len(portion)}"))
+
     def shrink_and_edit(self, failure: Failure) -> tuple[bool, int]:
         """Returns whether every edit still fails, and the exit code after the remedy."""
         name = f"{failure.scenario}-{failure.seed}"
@@ -124,15 +136,12 @@ class Benchmark:
                            f"--violation={failure.violation}")
         small = shrunk["scenario"]
         self.write(name, small)
-        passing = []
-        for edit, fields in edits_of(small).items():
-            self.write(f"{name}-{edit}", small | fields)
-            if not any(one["name"] == failure.violation
-                       for one in self.violations(f"{name}-{edit}")):
-                passing.append(edit)
+        passing = [edit for edit, fields in edits_of(small).items()
+                   if not self.fails(f"{name}-{edit}", small | fields, failure.violation)]
         options = [option for option in remedy_options(failure) if "/workloads/" not in option
                    or option.split("/")[2] in small["workloads"]]
-        code = self.call("run", name, *options)["exitCode"]
+        seeds = min(small["run"].get("seeds", 1), PORTION)
+        code = self.call("run", name, f"--set=/run/seeds={seeds}", *options)["exitCode"]
         print(f"{name} {failure.violation} {failure.causes}: {shrunk['after']['steps']} steps, "
               f"{shrunk['otherSeeds']}, passes after {passing}, remedied: {code}", flush=True)
         return not passing, code

@@ -2,58 +2,55 @@
 
 #include <algorithm>
 #include <numeric>
+#include <set>
 #include <utility>
 
 namespace odradek::kafka::shrink {
 
 namespace {
 
-// `of`, in `parts` pieces of about the same size, the last one first.
-std::vector<Subset> pieces(Subset const& of, std::size_t parts)
+// Tries to remove each run of `size` elements once. Returns whether any was removed.
+bool remove_pieces(Subset& needed, std::size_t size, std::set<Subset>& rejected,
+                   FirstFailing const& first_failing)
 {
-    std::vector<Subset> result;
-    for (std::size_t i = parts; i-- > 0;) {
-        auto const at = [&](std::size_t part) {
-            return of.begin() + static_cast<std::ptrdiff_t>(of.size() * part / parts);
-        };
-        result.emplace_back(at(i), at(i + 1));
+    std::size_t const before = needed.size();
+    for (std::size_t from = 0;;) {
+        std::vector<Subset> tries;
+        std::vector<std::size_t> starts;
+        for (std::size_t start = from; start < needed.size(); start += size) {
+            Subset rest = needed;
+            auto const piece = rest.begin() + static_cast<std::ptrdiff_t>(start);
+            rest.erase(piece,
+                       piece + static_cast<std::ptrdiff_t>(std::min(size, needed.size() - start)));
+            if (!rejected.contains(rest)) {
+                tries.push_back(std::move(rest));
+                starts.push_back(start);
+            }
+        }
+        std::optional<std::size_t> const hit = tries.empty() ? std::nullopt : first_failing(tries);
+        rejected.insert(tries.begin(),
+                        tries.begin() + static_cast<std::ptrdiff_t>(hit.value_or(tries.size())));
+        if (!hit)
+            return needed.size() < before;
+        needed = std::move(tries[*hit]);
+        from = starts[*hit];
     }
-    return result;
-}
-
-Subset without(Subset const& all, Subset const& piece)
-{
-    Subset rest;
-    std::set_difference(all.begin(), all.end(), piece.begin(), piece.end(),
-                        std::back_inserter(rest));
-    return rest;
 }
 
 }  // namespace
 
 Subset ddmin(std::size_t count, FirstFailing const& first_failing)
 {
-    Subset needed(count);
-    std::iota(needed.begin(), needed.end(), std::size_t{0});
     if (count == 0 || first_failing({Subset{}}))
         return {};
-    std::size_t parts = 2;
-    while (needed.size() > 1) {
-        std::vector<Subset> tries = pieces(needed, parts);
-        std::size_t const alone = tries.size();
-        if (parts > 2)  // Of two pieces, each is what is left without the other.
-            for (std::size_t i = alone; i-- > 0;)
-                tries.push_back(without(needed, tries[i]));
-        std::optional<std::size_t> const hit = first_failing(tries);
-        if (hit) {
-            needed = std::move(tries[*hit]);
-            parts = *hit < alone ? 2 : std::max<std::size_t>(parts - 1, 2);
-        } else if (parts < needed.size())
-            parts = std::min(parts * 2, needed.size());
-        else
-            break;
+    Subset needed(count);
+    std::iota(needed.begin(), needed.end(), std::size_t{0});
+    std::set<Subset> rejected{Subset{}};
+    for (std::size_t size = count;;) {
+        size = (std::min(size, needed.size()) + 1) / 2;
+        if (!remove_pieces(needed, size, rejected, first_failing) && size == 1)
+            return needed;
     }
-    return needed;
 }
 
 }  // namespace odradek::kafka::shrink

@@ -16,7 +16,8 @@ using Subset = std::vector<std::size_t>;  // Ascending.
 using FirstFailing = std::function<std::optional<std::size_t>(std::vector<Subset> const& tries)>;
 
 // Of `count` things that fail all together, some that do too, and would not without any one of
-// them. What comes last is tried first: a failure is nearest to what came just before it.
+// them. It removes halves, then quarters, and so on, each from the front: a failure is
+// closest to what came just before it.
 Subset ddmin(std::size_t count, FirstFailing const& first_failing);
 
 }  // namespace odradek::kafka::shrink

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "model/analysis/shrink/simpler.h"
+#include "model/causes/user_settings.h"
 #include "model/scenario/concise.h"
 #include "model/scenario/json.h"
 #include "model/scenario/reader.h"
@@ -36,6 +37,20 @@ bool is_needed(std::string_view pointer)
             pointer.find('/', topics.size() + 1) == std::string_view::npos);
 }
 
+// The failure does not need such a value, but without it the file would have other failures after
+// the fix. It can go with its workload.
+bool has_deliberate_value(Member const& member)
+{
+    Node const& value = member.value;
+    if (value.kind != Node::Kind::object)
+        return explain::is_deliberate_value(member.name, value.kind != Node::Kind::boolean
+                                                             ? value.text
+                                                         : value.truth ? "true"
+                                                                       : "false");
+    return value.member("type") == nullptr &&
+           std::ranges::any_of(value.members, has_deliberate_value);
+}
+
 class LessSaid {
 public:
     LessSaid(Scenario const& scenario, bool settles) : scenario_(scenario), settles_(settles)
@@ -55,7 +70,7 @@ private:
         for (std::size_t i = 0; i < part.members.size(); ++i) {
             if (is_kept(part.members[i].value.pointer, settles_))
                 continue;
-            if (is_needed(part.members[i].value.pointer)) {
+            if (is_needed(part.members[i].value.pointer) || has_deliberate_value(part.members[i])) {
                 without_members_of(part.members[i].value);
                 continue;
             }

@@ -84,4 +84,17 @@ TEST_CASE("one step of a hundred is found in a few runs")
     CHECK(trial.runs <= 20);
 }
 
+TEST_CASE("each needed step costs at most two runs for each halving")
+{
+    for (std::size_t const distance : {5, 11, 23}) {
+        Subset needed;
+        for (std::size_t step = 3; step < 64; step += distance)
+            needed.push_back(step);
+        Trial trial{[&](Subset const& some) { return has_all(some, needed); }};
+
+        CHECK(ddmin(64, std::ref(trial)) == needed);
+        CHECK(static_cast<std::size_t>(trial.runs) <= 2 * 6 * needed.size());
+    }
+}
+
 }  // namespace odradek::kafka::shrink

@@ -4,7 +4,6 @@
 #include <atomic>
 #include <cstdio>
 #include <filesystem>
-#include <map>
 #include <memory>
 #include <optional>
 #include <ranges>
@@ -14,7 +13,7 @@
 
 #include <fmt/format.h>
 
-#include "model/analysis/explain/chronicle.h"
+#include "model/analysis/explain/explanation.h"
 #include "model/analysis/shrink/written_out.h"
 #include "model/base/text/spelling.h"
 #include "model/cluster/cluster.h"
@@ -200,13 +199,11 @@ std::vector<std::size_t> closest_steps(Failing const& failing)
                                        *failing.scenario.run.seed, failing.breach.name};
     kafka::Cluster cluster(run.scenario, run.seed);
     kafka::explain::Chronicle const chronicle(cluster, question_about(failing.breach, run));
-    auto const distances = chronicle.graph().distances_to(chronicle.effect());
-    std::multimap<std::uint32_t, std::size_t> by_distance;
-    for (auto const& [step, distance] : std::views::zip(chronicle.steps(), distances))
-        if (step.timeline_step && distance)
-            by_distance.emplace(*distance, *step.timeline_step);
-    return by_distance | std::views::values | std::views::take(most) | std::ranges::to<std::set>() |
-           std::ranges::to<std::vector>();
+    std::vector<std::size_t> steps = kafka::explain::timeline_behind(chronicle) |
+                                     std::views::take(most) |
+                                     std::ranges::to<std::vector<std::size_t>>();
+    std::ranges::sort(steps);
+    return steps;
 }
 
 // Steps have names for others to speak of them.
