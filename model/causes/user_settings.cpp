@@ -222,7 +222,8 @@ private:
             if (is_inert || lists_name(structural_keys, name))
                 continue;
             UserSetting& setting = add_key(part, name, value);
-            setting.is_deliberate = is_deliberate_value(name, value) || lists_name(placement_keys, name);
+            setting.is_deliberate =
+                is_deliberate_value(name, value) || lists_name(placement_keys, name);
             if (key != nullptr)
                 describe_key(setting, *key, part);
         }

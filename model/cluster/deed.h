@@ -26,6 +26,7 @@ struct Deed {
     bool reached_healing{false};              // Only the final healing ended the fault.
     std::optional<sim::Instant> responded{};  // When its last admin request had its response.
     bool had_effect{true};  // False if it found nothing to change, such as no running process.
+    std::string id{};       // That of its step.
 };
 
 // An action in the scenario's terms: "crash rack:az1".

@@ -39,6 +39,9 @@ def lost_write(at):
                   "between": ["broker:2", ["brokers", "controllers"]]}], {"acks": 1})
 
 
+# Their violations are detected only at the end.
+EXHIBITS = ("log-start-written-at-once", "recovery-stops-at-a-gap", "truncate-in-each-epoch",
+            "transactional-commit-is-fenced", "verification-guard-unique")
 CHAOS = {"from": "5s", "faults": [
     {"every": "6s", "do": "crash", "target": "broker:*(1)", "for": "1s"}]}
 
@@ -62,7 +65,7 @@ class Case(unittest.TestCase):
 
     def faults(self, scenario, *commands):
         text = " ".join(self.last(scenario, *commands, "show faults").split())
-        return re.findall(r"\d+ (ACTIVE|past|to come) (\S+) s(?: to \S+ s)?: (\S+ \S+)", text)
+        return re.findall(r"\d+ (ACTIVE|past|to come) (\S+) s(?: to \S+ s)?: (\S+) ", text)
 
 
 class Violations(Case):
@@ -90,25 +93,31 @@ class Violations(Case):
                 self.assertTrue(at + 15 <= time < 30, text)
 
     def test_all_tools_lead_to_the_same_decisive_event(self):
-        runs = [lost_write(5), late_request(8, 4)]
-        for name in EXHIBITS:
-            runs.append(json.loads(odradek("shrink", "--exhibit", name, "--as-it-was").stdout))
-        for scenario in runs:
-            with self.subTest(scenario["name"]):
-                violations = first_run(scenario)["violations"]
-                self.assertTrue(violations)
-                stops = self.session(scenario, *["run"] * len(violations))
-                odradek("run", "run.json", "--report", "html:r.html", cwd=self.folder, code=None)
-                page = (self.folder / "r.html").read_text()
-                [report] = json.loads(re.search(r'id="report">(.*?)</script>', page, re.S)[1])["runs"]
-                for one in violations:
-                    decisive = one["decisive"]
-                    self.assertRegex(stops, rf"violation\n.*?  #{decisive['event']}\n")
-                    self.assertIn((one["name"], decisive["timeNs"] // 1000),
-                                  [(shown["law"], shown["t"]) for shown in report["findings"]])
-                explained = call_json("explain", scenario, "--time-budget=1ms", code=0)[1]
-                self.assertIn(explained["violation"]["decisiveEvent"],
-                              [step["event"] for step in explained["steps"] if not step["aside"]])
+        exhibits = json.loads(odradek("museum", "list", "--format=json").stdout)["exhibits"]
+        runs = [["--exhibit", one["name"], "--seed", one["firstSeed"]]
+                for one in exhibits if one["name"] in EXHIBITS]
+        self.assertEqual(len(runs), len(EXHIBITS))
+        for run in runs:
+            with self.subTest(run):
+                self.check_decisive_events(run)
+
+    def check_decisive_events(self, run):
+        done = odradek("run", *run, "--format=json", "--report=html=r.html", cwd=self.folder)
+        result = json.loads(done.stdout)["variants"][0]["runs"][0]
+        violations = [one for one in result["violations"] if "decisive" in one]
+        self.assertTrue([one for one in violations if one["timeNs"] == result["endNs"]])
+        stops = odradek("debug", result["repeat"], input="run\n" * len(violations)).stdout
+        stopped_at = [TRACED.search(text)[2] for text in stops.split("stopped at an inv")[1:]]
+        page = re.search(r'id="report">(.*?)</script>', (self.folder / "r.html").read_text(), re.S)
+        shown = [(one["law"], one["t"]) for one in json.loads(page[1])["runs"][0]["findings"]]
+        for one in violations:
+            self.assertIn(str(one["decisive"]["event"]), stopped_at)
+            self.assertIn((one["name"], one["decisive"]["timeNs"] // 1000), shown)
+        last = max(violations, key=lambda one: one["timeNs"])
+        explained = json.loads(odradek("explain", *run, "--violation", last["name"],
+                                       "--time-budget=1ms", "--format=json").stdout)
+        self.assertIn(explained["complaints"][explained["explained"]]["decisiveEvent"],
+                      [step["event"] for step in explained["steps"] if not step["aside"]])
 
 
 class Moving(Case):
@@ -137,6 +146,15 @@ class Moving(Case):
                 self.assertNotIn("not happened", self.session(scenario, f"run {time}",
                                                               f"why #{number}"))
 
+    def test_the_time_of_a_routine_event_leads_to_its_trace(self):
+        scenario = late_request(8, 4)
+        appends = re.findall(r"(\d+\.\d{6} s)  broker-2 as leader of in-0, appends",
+                             call("explain", scenario).stdout)
+        self.assertTrue(appends)
+        for time in appends:
+            self.assertIn("RecordsAppended: topic in, partition 0, broker 2",
+                          " ".join(self.session(scenario, f"run {time}").split()))
+
 
 class Views(Case):
     def test_the_replicas_of_a_cut_off_leader_have_different_records(self):
@@ -158,6 +176,9 @@ class Views(Case):
         text = " ".join(self.last(scenario, "run 10.9s", "show p[0]").split())
         self.assertIn("in-0: a batch awaits the response of broker-2", text)
         self.assertIn("in-0: it fetches at offset", self.last(scenario, "run 9s", "show g[0]"))
+
+    def test_a_name_precedes_an_abbreviation(self):
+        self.assertIn("group g is Stable", self.last(shop(), "run 9s", "show g"))
 
     def test_faults_are_past_active_or_to_come(self):
         states = [row[0] for row in self.faults(late_request(10, 6), "run 10.5s")]
@@ -197,15 +218,14 @@ class Branches(Case):
         scenario["run"]["duration"] = "60s"
         self.assertIn(": inconclusive", self.session(scenario, "run", "save same.json"))
         odradek("run", "same.json", cwd=self.folder, code=2)
-        self.assertEqual([row[2] for row in self.faults(scenario, "move 2 5s")][-1],
-                         "pause broker:2")
+        self.assertEqual([row[2] for row in self.faults(scenario, "move 2 5s")][-1], "broker-2")
         self.assertIn("run.duration", self.session(scenario, "move 1 60s", code=64))
 
     def test_a_step_can_wait_for_a_skipped_one(self):
         scenario = shop([{"id": "a", "at": "5s", "do": "pause", "target": "broker:1", "for": "1s"},
                          {"after": "a", "delay": "3s", "do": "pause", "target": "broker:3",
                           "for": "1s"}])
-        self.assertEqual([row[2] for row in self.faults(scenario, "skip 1")], ["pause broker:3"])
+        self.assertEqual([row[2] for row in self.faults(scenario, "skip 1")], ["broker-3"])
 
     def test_a_saved_branch_has_the_added_step_unless_it_was_undone(self):
         scenario = late_request(10, 6)
@@ -215,6 +235,26 @@ class Branches(Case):
             text = self.last(scenario, "run 11s", *commands, "save branch.json")
             self.assertEqual(text, "odradek run branch.json\n")
             odradek("run", "branch.json", cwd=self.folder, code=code)
+
+    def test_undo_and_a_further_step_keep_the_earlier_ones(self):
+        def pause(broker):
+            return "do " + json.dumps({"do": "pause", "target": f"broker:{broker}", "for": "1s"})
+
+        for start in ([], ["run 5s"], ["run 10s", "event"]):
+            with self.subTest(start):
+                faults = self.faults(shop(), *start, pause(1), pause(2), "undo", pause(3))
+                self.assertEqual([row[2] for row in faults], ["broker-1", "broker-3"])
+        self.assertIn("replaces 1 step", self.last(shop(), "run 9s", pause(1), "run 5s", pause(2)))
+
+    def test_an_added_step_keeps_its_id(self):
+        cut = {"id": "a", "do": "partition", "between": ["broker:1", "broker:2"]}
+        heal = {"do": "heal", "with": {"step": "a"}}
+        steps = ["run 5s", f"do {json.dumps(cut)}", "run 7s", f"do {json.dumps(heal)}"]
+        for scenario in (shop(), shop(chaos=CHAOS | {"from": "15s"})):
+            self.assertEqual(self.faults(scenario, *steps, "run 8s")[0][0], "past")
+            self.assertEqual(self.faults(scenario, *steps, "move 2 9s", "run 8s")[0][0], "ACTIVE")
+            self.session(scenario, *steps, "save branch.json")
+            odradek("run", "branch.json", cwd=self.folder, code=0)
 
     def test_replay_and_debug_take_the_same_changes(self):
         scenario = late_request(10, 6)
@@ -231,7 +271,7 @@ class Branches(Case):
                 odradek("replay", "run.json", *options, cwd=self.folder, code=code)
 
     def test_a_step_that_the_cluster_cannot_apply_is_refused(self):
-        quota = {"do": "quota", "with": {"clientId": "p", "producer_byte_rate": 100}}
+        quota = {"do": "config", "with": {"clientId": "p", "set": {"producer_byte_rate": 100}}}
         self.assertIn("without quotas", self.session(shop(), "run 5s", "do " + json.dumps(quota),
                                                      code=65))
 

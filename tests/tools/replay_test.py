@@ -301,7 +301,7 @@ class Debug(Case):
         self.assertRegex(why, r"^ +2\.000000 s  world +shutdown leader:orders-0 =\s+broker-\d  #")
         reason, elected = before[len(self.session("run 2s", shutdown)):].split("\n", 1)
         self.assertEqual(reason, "stopped, condition reached: LeaderElected")
-        self.assertIn("\n" + elected, why)
+        self.assertIn("\n" + elected.partition("      -> ")[0], why)
         later = self.session("run 2s", shutdown, "run 1s", "run 5s", "show orders-0")
         self.assertRegex(later, r"\n  broker-\d  down ")
 

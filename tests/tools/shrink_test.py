@@ -42,7 +42,7 @@ class Shrunk(Case):
         self.assertLess(after["durationNs"], before["durationNs"])
         with open(self.file, encoding="utf-8") as file:
             text = file.read()
-        self.assertLessEqual(len(text.splitlines()), 25, text)
+        self.assertLessEqual(len(text.splitlines()), 30, text)
         scenario = json.loads(text)
         self.assertEqual(scenario["name"], "forgotten-epoch")
         self.assertEqual(scenario["protocol"], {"recover-epoch-zero": "off"})

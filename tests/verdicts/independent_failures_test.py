@@ -106,6 +106,35 @@ def pairs():
 
 
 class IndependentFailures(unittest.TestCase):
+    def test_a_fault_excuses_no_failed_work_after_its_repair(self):
+        cut = {"id": "a", "at": "5s", "do": "partition", "between": ["broker:1", "broker:2"]}
+        pause = {"at": "5s", "do": "pause", "target": "broker:1"}
+        for fault, repair in ((cut, {"do": "heal"}), (cut, {"do": "heal", "with": {"step": "a"}}),
+                              (cut, {"do": "heal", "target": "brokers"}),
+                              (pause, {"do": "resume", "target": "broker:[1-2]"}),
+                              (pause | {"do": "power-loss"},
+                               {"do": "restart", "target": "broker:1"})):
+            for length in ({}, {"for": "110s"}):
+                with self.subTest(repair=repair, length=length):
+                    given = combined({"left": mistakes("left")[0][1]})
+                    given["timeline"] += [fault | length, repair | {"at": "6s"}]
+                    self.assertIn("work-mostly-fails",
+                                  [each["name"] for each in first_run(given)["violations"]])
+
+    def test_work_fails_only_while_a_repair_has_had_no_effect(self):
+        def violations(*timeline):
+            given = combined({"left": {
+                "run": {"duration": "200s"}, "topic": {"assignment": {"0": [4]}},
+                "timeline": list(timeline), "writer": {"start": "8s", "stop": "190s", "config": {
+                    "delivery.timeout.ms": 3000, "request.timeout.ms": 1000}}}})
+            return first_run(given)["violations"]
+
+        fault = {"id": "a", "at": "5s", "target": "broker:4"}
+        self.assertEqual(violations(fault | {"do": "isolate"},
+                                    {"at": "30s", "do": "heal", "target": "leader:left-0"}), [])
+        self.assertEqual(violations(fault | {"do": "power-loss", "for": "190s"},
+                                    {"at": "10s", "do": "restart", "target": "broker:4"}), [])
+
     def check_pair(self, chosen, seed):
         given = combined({side: part for side, (_, part) in chosen.items()}, seed)
         run = first_run(given, code=(1, 2))

@@ -1,4 +1,4 @@
-"""Ten scenarios with heavy chaos, each with a weakness, and the changes that remove their causes."""
+"""Ten scenarios with heavy chaos, each with a weakness, and the remedies for their failures."""
 
 from typing import Any
 
@@ -30,7 +30,7 @@ def scenario(workloads: Json, config: Json | None = None, kafka: str = "4.4",
         "chaos": {"profile": "heavy", "from": "8s"}, "expect": {"invariants": ["all", *checks]}}
 
 
-SCENARIOS = {name: fields | {"name": name} for name, fields in {
+SCENARIOS: dict[str, Json] = {name: fields | {"name": name} for name, fields in {
     "acks-one": scenario({"p": producer({"acks": 1}), "g": group()}),
     "retries": scenario({"p": producer({"enable.idempotence": False, "request.timeout.ms": 2000}),
                          "g": group()}, checks=("key-order",)),

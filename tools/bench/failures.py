@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
 """Measures the way from a failing seed to its cause, and to a regression test.
 
-    tools/bench/failures.py PROGRAM FOLDER causes|remedies|shrink
+    tools/bench/failures.py PROGRAM causes|remedies|shrink FOLDER
+    tools/bench/failures.py PROGRAM speed EARLIER_PROGRAM
 
 `causes` runs 200 seeds of ten scenarios, and keeps the failures in FOLDER for the other two.
 `remedies` reruns each failure without its causes. `shrink` reduces 30 of them, and edits the files.
+`speed` compares the CPU time of `explain` and `shrink` for a failure that depends on timing.
 """
 
 import itertools
@@ -19,6 +21,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from failure_scenarios import REMEDIES, SCENARIOS, Json
+from measured import in_turn
 
 SEEDS = range(1, 201)
 SHRUNK = 30
@@ -158,7 +161,19 @@ class Benchmark:
               f"remedy: {dict(Counter(code for _, code in results))}")
 
 
+def compare_speed(program: str, earlier: str) -> None:
+    run = [str(Path(__file__).with_name("pipeline.json")), "--seed=32", "--jobs=1"]
+    for command, turns in (("explain", 5), ("shrink", 2)):
+        now, before = in_turn([[one, command, *run] for one in (program, earlier)], turns)
+        print(f"{command}: {now.seconds:.2f} CPU s instead of {before.seconds:.2f}, "
+              f"{now.seconds / before.seconds:.3f} of the time", flush=True)
+
+
 if __name__ == "__main__":
-    if len(sys.argv) != 4 or sys.argv[3] not in ("causes", "remedies", "shrink"):
-        sys.exit(__doc__)
-    getattr(Benchmark(sys.argv[1], Path(sys.argv[2])), sys.argv[3])()
+    match sys.argv[1:]:
+        case [program, "speed", earlier]:
+            compare_speed(program, earlier)
+        case [program, "causes" | "remedies" | "shrink" as stage, folder]:
+            getattr(Benchmark(program, Path(folder)), stage)()
+        case _:
+            sys.exit(__doc__)

@@ -89,9 +89,11 @@ std::uint32_t AppliedSteps::add(kafka::Step step, kafka::Cluster& cluster)
     return schedule({std::make_shared<kafka::Step const>(std::move(step))}, cluster);
 }
 
-void AppliedSteps::add_timeline(std::string const& given, std::string_view option,
-                                kafka::Cluster& cluster)
+std::size_t AppliedSteps::add_timeline(std::string const& given, std::string_view option,
+                                       kafka::Cluster& cluster)
 {
+    schedule_due(cluster, cluster.now());
+    std::size_t const replaced = size() - scheduled_;
     kafka::Scenario so_far = *context_;
     so_far.timeline.resize(original_->timeline.size() + scheduled_);
     auto longer = cli::with_more_steps(so_far, given, cluster.now(), option);
@@ -102,6 +104,7 @@ void AppliedSteps::add_timeline(std::string const& given, std::string_view optio
     context_ = std::move(longer);
     additions_.resize(scheduled_);
     schedule(steps, cluster);
+    return replaced;
 }
 
 void AppliedSteps::continue_as(AppliedSteps const& later)
@@ -200,14 +203,21 @@ kafka::Scenario AppliedSteps::scenario(kafka::Cluster const& finished) const
     if (!saved.chaos || additions_.empty())
         return saved;
     // A longer timeline would renumber the chaos faults, and so change their random draws.
+    return kafka::shrink::written_out(saved, applied_actions(finished), finished.request_faults(),
+                                      finished.seed());
+}
+
+std::vector<kafka::Deed> AppliedSteps::applied_actions(kafka::Cluster const& cluster) const
+{
     auto const first_fault = static_cast<std::uint32_t>(original_->timeline.size());
-    auto const faults = static_cast<std::uint32_t>(saved.chaos->faults.size());
-    auto const added = static_cast<std::uint32_t>(saved.timeline.size()) - first_fault;
-    std::vector<kafka::Deed> applied = finished.deeds();
+    auto const faults =
+        static_cast<std::uint32_t>(original_->chaos ? original_->chaos->faults.size() : 0);
+    auto const added = static_cast<std::uint32_t>(size());
+    std::vector<kafka::Deed> applied = cluster.deeds();
     for (kafka::Deed& action : applied)
         if (action.step >= first_fault)
             action.step = action.chaos ? action.step + added : action.step - faults;
-    return kafka::shrink::written_out(saved, applied, finished.request_faults(), finished.seed());
+    return applied;
 }
 
 AppliedSteps::Verified AppliedSteps::verified_scenario(std::uint64_t seed) const

@@ -24,8 +24,9 @@ public:
     // The same for a valid step on which no later one depends. Returns its number in the cluster.
     std::uint32_t add(kafka::Step step, kafka::Cluster& cluster);
     // Steps with any trigger, as JSON or in a file; one without begins now. They replace the steps
-    // that are not scheduled yet. Throws a UserError that names `option`.
-    void add_timeline(std::string const& given, std::string_view option, kafka::Cluster& cluster);
+    // that were added later in the run; it returns their number. Throws a UserError.
+    std::size_t add_timeline(std::string const& given, std::string_view option,
+                             kafka::Cluster& cluster);
     // Takes the steps of a run that has this one as its beginning, for schedule_due().
     void continue_as(AppliedSteps const& later);
     // Schedules the steps that were added before the cluster's next event, and by that time.
@@ -48,6 +49,8 @@ public:
     // A new cluster with the added clients, and with the steps up to the last one.
     kafka::Cluster replay(std::uint64_t seed, kafka::Cluster::FactListener listener = {}) const;
 
+    // The cluster's applied actions, numbered as if these steps were in the scenario's timeline.
+    std::vector<kafka::Deed> applied_actions(kafka::Cluster const& cluster) const;
     // The scenario with these steps and the seed of `finished`.
     kafka::Scenario scenario(kafka::Cluster const& finished) const;
 

@@ -10,6 +10,7 @@
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/runner/loading/load.h"
 #include "tools/cli/runner/options/backend_choice.h"
+#include "tools/library/client_calls.h"
 #include "tools/library/simulation_state.h"
 
 namespace odradek {

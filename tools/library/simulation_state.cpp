@@ -13,11 +13,13 @@
 #include <fmt/format.h>
 
 #include "model/analysis/explain/deed_words.h"
+#include "model/check/verdicts.h"
 #include "model/cluster/findings/finding_list.h"
 #include "model/cluster/outcome/call_notices.h"
 #include "model/scenario/concise.h"
 #include "model/scenario/units.h"
 #include "tools/cli/runner/runs/stepping.h"
+#include "tools/library/client_calls.h"
 
 namespace odradek {
 
@@ -50,7 +52,8 @@ Simulation::State::State(std::shared_ptr<kafka::Scenario const> const& scenario,
       repeat_(std::move(repeat)),
       storage_(std::move(storage)),
       cluster_(scenario, seed, storage_.get()),
-      steps_(scenario)
+      steps_(scenario),
+      calls_(std::make_shared<ClientCalls>(*this))
 {
     listen();
     if (mode_ != Mode::debug)

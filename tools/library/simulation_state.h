@@ -12,12 +12,13 @@
 #include "sim/storage/storage.h"
 #include "tools/library/applied_steps.h"
 #include "tools/library/change_detector.h"
-#include "tools/library/client_calls.h"
 #include "tools/library/client_history.h"
 #include "tools/library/library_access.h"
 #include "tools/library/property_set.h"
 
 namespace odradek {
+
+class ClientCalls;
 
 class Simulation::State {
 public:
@@ -88,7 +89,7 @@ private:
     View view_{source_};
     AppliedSteps steps_;
     PropertySet properties_;
-    std::shared_ptr<ClientCalls> calls_{std::make_shared<ClientCalls>(*this)};
+    std::shared_ptr<ClientCalls> calls_;
     // The time that apply() has taken. The next wait is that much shorter, to end at a round time.
     sim::Duration lead_{};
     kafka::RunResult result_;

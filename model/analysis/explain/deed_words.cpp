@@ -274,7 +274,7 @@ std::string way(Action const& action, Cluster const& cluster)
         });
         named.insert(named.end(), names.begin(), names.end());
         is_plain = is_plain && names.size() == 1;
-        sides.push_back(words::listed(names));
+        sides.push_back(names.empty() ? "no other node" : words::listed(names));
     }
     if (!action.symmetric)
         return fmt::format("from {} to {}", sides.front(),

@@ -225,17 +225,13 @@ std::vector<Saying> about_it(Chronicle const& chronicle, std::vector<Saying> con
     return Choice(chronicle).choose(notes, false);
 }
 
-std::vector<std::uint32_t> timeline_behind(Chronicle const& chronicle)
+std::set<std::uint32_t> timeline_behind(Chronicle const& chronicle)
 {
-    auto const distances = chronicle.graph().distances_to(chronicle.effect());
-    std::vector<Number> deeds = deeds_in(chronicle, distances, {});
-    std::ranges::reverse(deeds);
-    std::ranges::stable_sort(deeds, {}, [&](Number number) { return distances[number]; });
-    std::vector<std::uint32_t> steps;
-    for (Number const number : deeds)
-        if (auto const step = chronicle.steps()[number].timeline_step;
-            step && !std::ranges::contains(steps, *step))
-            steps.push_back(*step);
+    std::set<std::uint32_t> steps;
+    for (Number const number :
+         deeds_in(chronicle, chronicle.graph().distances_to(chronicle.effect()), {}))
+        if (std::optional<std::uint32_t> const step = chronicle.steps()[number].timeline_step)
+            steps.insert(*step);
     return steps;
 }
 

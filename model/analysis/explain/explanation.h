@@ -26,7 +26,7 @@ struct ToldStep {
 using Tried = std::map<std::uint32_t, bool>;
 
 // Those that may have led to what the chronicle was asked about.
-std::vector<std::uint32_t> timeline_behind(Chronicle const& chronicle);  // The closest first.
+std::set<std::uint32_t> timeline_behind(Chronicle const& chronicle);
 
 // Of what was said, that which is about what the chronicle was asked.
 std::vector<Saying> about_it(Chronicle const& chronicle, std::vector<Saying> const& notes);

@@ -1,6 +1,7 @@
 // What a scenario says and need not: each thing that stands in its file is left out once.
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -38,23 +39,29 @@ bool is_needed(std::string_view pointer)
 }
 
 // The failure does not need such a value, but without it the file would have other failures after
-// the fix. It can go with its workload.
-bool has_deliberate_value(Member const& member)
+// the fix. It can go with its workload. `copies` is the largest replication factor.
+bool has_protective_value(Member const& member, std::int32_t copies)
 {
     Node const& value = member.value;
+    if (member.name == "min.insync.replicas" || member.name == "default.replication.factor") {
+        long const number = std::strtol(value.text.c_str(), nullptr, 10);
+        return number > 1 && number <= copies;
+    }
+    if (value.kind == Node::Kind::boolean)
+        return explain::is_deliberate_value(member.name, value.truth ? "true" : "false");
     if (value.kind != Node::Kind::object)
-        return explain::is_deliberate_value(member.name, value.kind != Node::Kind::boolean
-                                                             ? value.text
-                                                         : value.truth ? "true"
-                                                                       : "false");
+        return explain::is_deliberate_value(member.name, value.text);
     return value.member("type") == nullptr &&
-           std::ranges::any_of(value.members, has_deliberate_value);
+           std::ranges::any_of(value.members,
+                               [&](Member const& in) { return has_protective_value(in, copies); });
 }
 
 class LessSaid {
 public:
     LessSaid(Scenario const& scenario, bool settles) : scenario_(scenario), settles_(settles)
     {
+        for (Topic const& topic : scenario.topics)
+            copies_ = std::max(copies_, topic.replication_factor);
         std::string const text = concise_json(scenario);
         Diagnostics quiet;
         root_ = *parse_json(text, quiet.add_text("", text), quiet);
@@ -70,7 +77,8 @@ private:
         for (std::size_t i = 0; i < part.members.size(); ++i) {
             if (is_kept(part.members[i].value.pointer, settles_))
                 continue;
-            if (is_needed(part.members[i].value.pointer) || has_deliberate_value(part.members[i])) {
+            if (is_needed(part.members[i].value.pointer) ||
+                has_protective_value(part.members[i], copies_)) {
                 without_members_of(part.members[i].value);
                 continue;
             }
@@ -94,6 +102,7 @@ private:
 
     Scenario const& scenario_;
     bool settles_;
+    std::int32_t copies_{1};
     Node root_;
     Simpler all_;
 };

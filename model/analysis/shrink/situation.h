@@ -15,8 +15,8 @@ struct FailedSeed {
     sim::Instant decided;
 };
 
-// One entry of `expect.sometimes` for each reaction to a fault (EventRow::of_reaction) that precedes
-// all these failures, and that needs the scenario's steps.
+// One entry of `expect.sometimes` for each reaction to a fault (EventRow::of_reaction) that
+// precedes all these failures, and that needs the scenario's steps.
 std::vector<Sometimes> situation_of(Scenario const& scenario, std::optional<Spot> const& spot,
                                     std::vector<FailedSeed> const& failures);
 

@@ -12,7 +12,8 @@ namespace odradek::kafka::check {
 class SequenceLaws {
 public:
     void see(Fact const& fact);
-    void finish(ClusterEnd const& end, Ledger& ledger, Names const& names, Verdicts& verdicts) const;
+    void finish(ClusterEnd const& end, Ledger& ledger, Names const& names,
+                Verdicts& verdicts) const;
 
 private:
     std::set<TopicPartition> compacted_;  // Batches are missing on purpose.

@@ -211,6 +211,10 @@ private:
             if (skip.last_commit)
                 proofs.push_back(
                     {*skip.last_commit, "the group commits an offset for " + partition_name});
+            if (skip.reason == SkipReason::retention)
+                proofs.push_back({skip.removed_at, fmt::format("the records of {} below offset {} "
+                                                               "have been deleted",
+                                                               partition_name, skip.to)});
             if (index < progress_->skips.size())
                 proofs.push_back({skip.at, fmt::format("the group moves from offset {} to {}",
                                                        skip.from, skip.to)});
@@ -218,7 +222,7 @@ private:
                 law("lost-processing"),
                 concerning(
                     {.group = name_},
-                    violation_of(
+                    violation_with_life(
                         log_.id, skip.at, loss.records,
                         fmt::format("group {}: no member processed the records at {} of {}: {}",
                                     name_, offsets_text(loss.first, loss.last + 1), partition_name,

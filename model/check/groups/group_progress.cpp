@@ -199,12 +199,17 @@ void GroupProgress::observe_commits(Observation const& observation)
 
 void GroupProgress::observe_log(Observation const& observation)
 {
+    auto const remove = [this](LogStart& log, Offset to) {
+        if (to.value > log.removed_to) {
+            log.removed_to = to.value;
+            log.removed_at = now_;
+        }
+    };
     if (auto const* segment = get_if<SegmentDeleted>(&observation)) {
-        LogStart& log = logs_[segment->partition];
-        log.removed_to = std::max(log.removed_to, segment->to.value);
+        remove(logs_[segment->partition], segment->to);
     } else if (auto const* raise = get_if<LogStartRaised>(&observation)) {
         LogStart& log = logs_[raise->partition];
-        log.removed_to = std::max(log.removed_to, raise->to.value);
+        remove(log, raise->to);
         if (raise->reason == LogStartReason::client_record_deletion ||
             raise->reason == LogStartReason::tiering_disabled)
             log.requested_to = log.deleted_to = std::max(log.deleted_to, raise->to.value);
@@ -263,7 +268,8 @@ void GroupProgress::skip(TopicPartition id, Partition& partition, std::int64_t o
                                .requested = reason == SkipReason::seek && !partition.commit_deleted,
                                .commit_expired = partition.commit_expired,
                                .deletion_requested_to = logs_[id].requested_to,
-                               .last_commit = partition.last_commit});
+                               .last_commit = partition.last_commit,
+                               .removed_at = logs_[id].removed_at});
     partition.passed_to = offset;
 }
 

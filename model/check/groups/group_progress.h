@@ -34,6 +34,7 @@ public:
         bool commit_expired{false};
         std::int64_t deletion_requested_to{0};
         std::optional<Moment> last_commit;
+        Moment removed_at{};  // See LogStart.
     };
     struct Partition {
         std::vector<Skip> skips;  // Ascending and disjoint.
@@ -62,6 +63,7 @@ public:
     };
     struct LogStart {
         std::int64_t removed_to{0};    // On any replica.
+        Moment removed_at;             // When it last rose.
         std::int64_t deleted_to{0};    // By an operator.
         std::int64_t requested_to{0};  // Like `deleted_to`, but includes unconfirmed requests.
         Epoch leader_epoch{no_epoch};

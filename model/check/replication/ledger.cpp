@@ -285,7 +285,8 @@ std::optional<Proof> Ledger::first_append(RecordBatch const& batch, TopicPartiti
 std::vector<Proof> Ledger::arrival_of(RecordBatch const& batch, TopicPartition partition,
                                       Names const& names)
 {
-    auto const append = first_append(batch, partition, batch.base_offset, no_epoch, names);
+    auto const append =
+        first_append(batch, partition, batch.base_offset, batch.leader_epoch, names);
     return append ? std::vector{*append} : std::vector<Proof>{};
 }
 

@@ -365,6 +365,7 @@ void ReplicationLaws::finish(ClusterEnd const& end, Ledger& ledger, Names const&
         }
         verdicts.exercised(law("replicas-identical-after-settle"));
         std::string what;
+        std::vector<Proof> appends;
         // Where compaction has taken records only what both have is compared.
         bool const compacted = ledger.of(replica.partition).compacted;
         auto ours = first->batches.one_by_one();
@@ -399,8 +400,11 @@ void ReplicationLaws::finish(ClusterEnd const& end, Ledger& ledger, Names const&
                     "the batch at offset {} is corrupt on broker-{} but intact on broker-{}",
                     ours[i]->base_offset.value, (ours[i]->damaged ? first : &replica)->broker.value,
                     (ours[i]->damaged ? &replica : first)->broker.value);
-            else if (!same_batch(*ours[i], *theirs[j]))
+            else if (!same_batch(*ours[i], *theirs[j])) {
                 what = difference(*first, *ours[i], replica, *theirs[j], names);
+                appends = ledger.arrival_of(*ours[i], replica.partition, names);
+                appends.append_range(ledger.arrival_of(*theirs[j], replica.partition, names));
+            }
         }
         if (what.empty() && first->log_end != replica.log_end &&
             !is_copying_stored_data(end, ledger.of(replica.partition), *first, replica) &&
@@ -411,11 +415,11 @@ void ReplicationLaws::finish(ClusterEnd const& end, Ledger& ledger, Names const&
                             replica.log_end.value);
         if (what.empty())
             continue;
-        Violation violation;
-        violation.partition = replica.partition;
-        violation.what = fmt::format("{}: {}", names.partition(replica.partition), what);
-        violation.time = end.time;
-        verdicts.violated(law("replicas-identical-after-settle"), std::move(violation));
+        verdicts.violated(
+            law("replicas-identical-after-settle"),
+            violation_of(replica.partition, {end.time, 0}, 1,
+                         fmt::format("{}: {}", names.partition(replica.partition), what),
+                         std::move(appends)));
     }
 }
 

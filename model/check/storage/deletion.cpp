@@ -122,9 +122,9 @@ void DeletionLaws::finish(ClusterEnd const& end, Ledger& ledger, Names const& na
             else if (elected == nullptr && era.begun.time > known.told)
                 elected = &era;
         if (elected != nullptr)
-            proofs.push_back({elected->begun, fmt::format("broker-{} becomes the leader in epoch {}",
-                                                          leader->broker.value,
-                                                          elected->epoch.value)});
+            proofs.push_back(
+                {elected->begun, fmt::format("broker-{} becomes the leader in epoch {}",
+                                             leader->broker.value, elected->epoch.value)});
         verdicts.violated(
             law("deleted-stays-deleted"),
             violation_with_life(
@@ -132,8 +132,7 @@ void DeletionLaws::finish(ClusterEnd const& end, Ledger& ledger, Names const& na
                 fmt::format("{}: broker-{} has log start offset {}, but a DeleteRecords response "
                             "at {} confirmed that all records below offset {} were deleted",
                             names.partition(partition.partition), leader->broker.value,
-                            leader->log_start.value, to_string(known.told),
-                            known.deleted_to.value),
+                            leader->log_start.value, to_string(known.told), known.deleted_to.value),
                 std::move(proofs)));
     }
 }

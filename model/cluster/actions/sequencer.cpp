@@ -122,6 +122,8 @@ void Sequencer::perform(sim::Timeline::Due due)
     }
     state_.applied.push_back({due.step, due.occurrence, step.is_chaos, agenda_.now(), std::nullopt,
                               as_done(action, step.targets, step.sides, layout_)});
+    if (Step const* const written = script.step(due.step))
+        state_.applied.back().id = written->id;
     state_.applied.back().impaired = step.fault.impact.impaired;
     state_.applied.back().had_effect = (action.target.empty() && step.targets.empty()) ||
                                        std::ranges::any_of(step.targets, [&](NodeId node) {

@@ -183,7 +183,8 @@ struct Finding {
     bool is_harmless() const { return acceptance == Acceptance::harmless; }
     bool has_event_per_fact() const
     {
-        return !facts.empty() && std::ranges::equal(events, evidence, {}, {}, &check::Moment::event);
+        return !facts.empty() &&
+               std::ranges::equal(events, evidence, {}, {}, &check::Moment::event);
     }
     sim::Instant decisive_time() const { return decisive ? decisive->time : time; }
     std::string const& about() const { return subject.workload; }  // Of a notice.

@@ -142,20 +142,44 @@ private:
     bool needs_all_brokers_{false};
 };
 
-bool repairs_fault(Action const& repair, Action const& fault)
+// An applied action names each node, or all of a kind.
+bool selects_all_of(Selector const& selector, Selector const& others)
 {
+    auto const has_kind = [&](SelectorKind kind) {
+        return std::ranges::contains(selector.terms, kind, &SelectorTerm::kind);
+    };
+    return !others.empty() && std::ranges::all_of(others.terms, [&](SelectorTerm const& term) {
+        return std::ranges::contains(selector.terms, term) ||
+               (term.kind == SelectorKind::broker && has_kind(SelectorKind::brokers)) ||
+               (term.kind == SelectorKind::controller && has_kind(SelectorKind::controllers));
+    });
+}
+
+// A `heal` repairs the links from and to its targets.
+bool heals_all_links(Selector const& healed, Action const& fault)
+{
+    auto const is_left_out = [&](Selector const& side) { return !selects_all_of(healed, side); };
+    return healed.empty() ||
+           (fault.between.empty() ? !is_left_out(fault.target)
+                                  : std::ranges::count_if(fault.between, is_left_out) <= 1);
+}
+
+bool repairs_fault(Action const& repair, Deed const& applied)
+{
+    Action const& fault = applied.action;
     if (auto const* const deletion = std::get_if<DeleteTopicDetails>(&fault.with)) {
         auto const* const creation = std::get_if<CreateTopicDetails>(&repair.with);
         return creation != nullptr && creation->topic.name == deletion->topic;
     }
     if (verb_row(fault.verb).mechanism == Mechanism::links) {
         auto const* const heal = std::get_if<HealDetails>(&repair.with);
-        return repair.verb == Verb::heal && (heal == nullptr || heal->step.empty()) &&
-               (repair.target.empty() || repair.target == fault.target);
+        return repair.verb == Verb::heal &&
+               (heal == nullptr || heal->step.empty() || heal->step == applied.id) &&
+               heals_all_links(repair.target, fault);
     }
     bool const stops =
         fault.verb == Verb::crash || fault.verb == Verb::shutdown || fault.verb == Verb::power_loss;
-    return repair.target == fault.target &&
+    return selects_all_of(repair.target, fault.target) &&
            ((stops && repair.verb == Verb::restart) ||
             (fault.verb == Verb::pause && repair.verb == Verb::resume));
 }
@@ -170,11 +194,18 @@ bool drops_messages(Action const& action)
 sim::Instant end_of_fault(Deed const& step, std::vector<Deed> const& applied,
                           sim::Instant heal_time)
 {
-    if (step.undone || step.completed)
-        return step.undone ? *step.undone : *step.completed;
-    for (Deed const& later : applied)
-        if (later.at > step.at && repairs_fault(later.action, step.action))
-            return later.at;
+    if (step.completed && !step.undone)
+        return *step.completed;
+    auto later = std::ranges::lower_bound(applied, step.at, {}, &Deed::at);
+    while (later != applied.end() && later->at == step.at &&
+           (later->step != step.step || later->occurrence != step.occurrence))
+        ++later;
+    for (; later != applied.end() && later->at < step.undone.value_or(sim::Instant::never());
+         ++later)
+        if (later->had_effect && repairs_fault(later->action, step))
+            return later->at;
+    if (step.undone)
+        return *step.undone;
     VerbRow const& row = verb_row(step.action.verb);
     if (row.ends_by_itself() || drops_messages(step.action))  // A drop waits for its request.
         return heal_time;

@@ -182,11 +182,11 @@ struct RecordedFinding {
     std::uint64_t count{1};
     std::string unit;
     bool expected{false};
-    sim::Instant at;            // Of the decisive event.
+    sim::Instant at;               // Of the decisive event.
     std::set<sim::Instant> times;  // Of its detection and of its evidence.
-    std::vector<Place> steps;   // The steps that led to the finding.
-    std::vector<Place> needed;  // The necessary steps, if `explain` was run.
-    std::optional<Place> turn;  // The step after which the failure was inevitable.
+    std::vector<Place> steps;      // The steps that led to the finding.
+    std::vector<Place> needed;     // The necessary steps, if `explain` was run.
+    std::optional<Place> turn;     // The step after which the failure was inevitable.
 };
 
 struct RecordedMessage {

@@ -63,6 +63,8 @@ void SimulatedProcesses::restart(NodeId node)
         context_.note(words::ProcessKilled{node, true});
         context_.observer.process_changed(WorldEvent::Kind::process_crashed, node);
     }
+    while (!has_power(node))
+        engine_.power_on(engine_.host_of(node));
     states_[node].down_faults = 0;
     states_[node].stopping = false;
     start(node);

@@ -320,9 +320,8 @@ void explain_complaint(ExplainedRun& start, ExplainWishes const& options, Explai
     }
     phases.set_phase({});
     ProgressLine progress(!options.quiet);
-    Needed const needed =
-        find_needed(run, {std::from_range, kafka::explain::timeline_behind(*report.chronicle)},
-                    options.jobs, progress, budget);
+    Needed const needed = find_needed(run, kafka::explain::timeline_behind(*report.chronicle),
+                                      options.jobs, progress, budget);
     progress.clear();
     phases.set_phase("finding the turning point");
     kafka::explain::Tried const& tried = needed.tried;

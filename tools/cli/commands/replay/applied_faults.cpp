@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/analysis/explain/deed_words.h"
 #include "model/analysis/shrink/written_out.h"
 #include "model/cluster/outcome/excuses.h"
 #include "model/scenario/verbs.h"
@@ -15,11 +16,13 @@
 
 namespace odradek::cli {
 
-AppliedFaults::AppliedFaults(kafka::Cluster const& finished, kafka::Scenario const& longer)
-    : finished_(finished), scenario_(finished.scenario()), longer_(longer)
+AppliedFaults::AppliedFaults(kafka::Cluster const& finished, AppliedSteps const& steps)
+    : finished_(finished),
+      scenario_(steps.with_parsed_steps()),
+      applied_(steps.applied_actions(finished))
 {
-    for (std::size_t i = 0; i < finished.deeds().size(); ++i)
-        if (verb_row(finished.deeds()[i].action.verb).mechanism != kafka::Mechanism::annotation)
+    for (std::size_t i = 0; i < applied_.size(); ++i)
+        if (verb_row(applied_[i].action.verb).mechanism != kafka::Mechanism::annotation)
             listed_.push_back(i);
 }
 
@@ -29,7 +32,8 @@ std::string AppliedFaults::text(sim::Instant now) const
     for (std::size_t number = 1; number <= listed_.size(); ++number) {
         kafka::Deed const& step = finished_.deeds()[index_of(number)];
         sim::Instant const end = end_of_fault(step, finished_.deeds(), finished_.heal_time());
-        bool const lasts = verb_row(step.action.verb).has(kafka::VerbRow::fault) && end > step.at;
+        bool const lasts = verb_row(step.action.verb).has(kafka::VerbRow::fault) &&
+                           step.had_effect && end > step.at;
         char const* const state = step.at > now        ? "to come"
                                   : lasts && end > now ? "ACTIVE"
                                                        : "past";
@@ -37,7 +41,7 @@ std::string AppliedFaults::text(sim::Instant now) const
         text += paragraph(fmt::format("{:>3}  {}", number, state), margin,
                           fmt::format("{}{}: {}", sim::to_string(step.at),
                                       lasts ? " to " + sim::to_string(end) : "",
-                                      kafka::short_action_text(step.action)),
+                                      kafka::explain::words_of(step, finished_)),
                           narrow_width);
     }
     return text.empty() ? "this run has no faults\n" : text;
@@ -54,20 +58,18 @@ std::size_t AppliedFaults::index_of(std::size_t number) const
 kafka::Scenario AppliedFaults::written_out(std::optional<std::size_t> omitted) const
 {
     using kafka::shrink::Again;
-    std::vector<kafka::Deed> const& applied = finished_.deeds();
     auto const times_applied = [&](std::size_t step) {
-        return std::ranges::count(applied, step, &kafka::Deed::step);
+        return std::ranges::count(applied_, step, &kafka::Deed::step);
     };
     bool const splits =
-        omitted && !applied[*omitted].chaos && times_applied(applied[*omitted].step) > 1;
-    kafka::Scenario changed =
-        kafka::shrink::written_out(scenario_, applied, finished_.request_faults(), finished_.seed(),
-                                   splits ? Again::each_time : Again::as_written, omitted);
-    // A step that never came can come in the changed run. Added ones are numbered after the chaos.
-    std::size_t const faults = scenario_.chaos ? scenario_.chaos->faults.size() : 0;
-    for (std::size_t i = 0; i < longer_.timeline.size(); ++i)
-        if (times_applied(i < scenario_.timeline.size() ? i : i + faults) == 0)
-            changed.timeline.push_back(longer_.timeline[i]);
+        omitted && !applied_[*omitted].chaos && times_applied(applied_[*omitted].step) > 1;
+    kafka::Scenario changed = kafka::shrink::written_out(
+        scenario_, applied_, finished_.request_faults(), finished_.seed(),
+        splits ? Again::each_time : Again::as_written, omitted);
+    // A step that never came can come in the changed run.
+    for (std::size_t i = 0; i < scenario_.timeline.size(); ++i)
+        if (times_applied(i) == 0)
+            changed.timeline.push_back(scenario_.timeline[i]);
     return changed;
 }
 
@@ -75,7 +77,7 @@ kafka::Scenario AppliedFaults::written_out(std::optional<std::size_t> omitted) c
 kafka::Scenario AppliedFaults::with_replacement(std::size_t number, kafka::Step replacement) const
 {
     kafka::Scenario changed = written_out(index_of(number));
-    std::uint32_t const step = finished_.deeds()[index_of(number)].step;
+    std::uint32_t const step = applied_[index_of(number)].step;
     if (step < scenario_.timeline.size() &&
         !std::ranges::contains(changed.timeline, scenario_.timeline[step].id, &kafka::Step::id))
         replacement.id = scenario_.timeline[step].id;
@@ -94,7 +96,7 @@ std::shared_ptr<kafka::Scenario const> AppliedFaults::edited(FaultEdit const& ed
 
 kafka::Scenario AppliedFaults::without(std::size_t number) const
 {
-    kafka::Deed const& skipped = finished_.deeds()[index_of(number)];
+    kafka::Deed const& skipped = applied_[index_of(number)];
     kafka::Step note;
     note.trigger = kafka::At{skipped.at - sim::Instant{}};
     note.action.verb = kafka::Verb::note;
@@ -108,8 +110,7 @@ kafka::Scenario AppliedFaults::moved(std::size_t number, sim::Instant time) cons
         throw usage_error(fmt::format("no fault begins after run.duration, at {}",
                                       sim::to_string(finished_.heal_time())),
                           "choose an earlier time, or use `skip`");
-    kafka::Step step =
-        kafka::shrink::step_of(finished_.deeds()[index_of(number)], finished_.heal_time());
+    kafka::Step step = kafka::shrink::step_of(applied_[index_of(number)], finished_.heal_time());
     step.trigger = kafka::At{time - sim::Instant{}};
     return with_replacement(number, std::move(step));
 }

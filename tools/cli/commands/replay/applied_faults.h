@@ -9,14 +9,14 @@
 
 #include "model/cluster/cluster.h"
 #include "tools/cli/commands/replay/run_change.h"
+#include "tools/library/applied_steps.h"
 
 namespace odradek::cli {
 
 class AppliedFaults {
 public:
-    // `finished` has run to its end, with the steps that `longer` adds to its scenario. Both must
-    // outlive this.
-    AppliedFaults(kafka::Cluster const& finished, kafka::Scenario const& longer);
+    // `finished` has run to its end, with these added steps. Both must outlive this.
+    AppliedFaults(kafka::Cluster const& finished, AppliedSteps const& steps);
 
     // One numbered row for each, with its state at that time.
     std::string text(sim::Instant now) const;
@@ -34,8 +34,8 @@ private:
 
     kafka::Cluster const& finished_;
     kafka::Scenario const& scenario_;
-    kafka::Scenario const& longer_;
-    std::vector<std::size_t> listed_;  // Indexes into the cluster's applied steps.
+    std::vector<kafka::Deed> applied_;
+    std::vector<std::size_t> listed_;  // Indexes into applied_.
 };
 
 }  // namespace odradek::cli

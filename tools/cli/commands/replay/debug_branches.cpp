@@ -10,6 +10,7 @@
 #include "tools/cli/commands/replay/debug_session.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
+#include "tools/cli/output/counted.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/folders/folder.h"
 #include "tools/cli/runner/loading/more_steps.h"
@@ -35,10 +36,7 @@ kafka::Cluster const& DebugSession::ending()
     throw UserError{ExitCode::interrupted, "", "the run has not reached its end", ""};
 }
 
-AppliedFaults DebugSession::faults()
-{
-    return {ending(), cursor_->simulation().steps().with_parsed_steps()};
-}
+AppliedFaults DebugSession::faults() { return {ending(), cursor_->simulation().steps()}; }
 
 void DebugSession::require_own_clients(std::string_view command) const
 {
@@ -58,11 +56,14 @@ std::string DebugSession::change(std::string const& text)
                  edit ? first_word_and_rest(text).first : "do"};
     require_own_clients(undoing.command);
     if (!edit) {
-        cursor_->add_steps(steps_in_change(text), "do");
+        std::size_t const replaced = cursor_->add_steps(steps_in_change(text), "do");
         edits_.push_back(std::move(undoing));
         return fmt::format(
-            "step added at {}; it also applies if you go back and pass this time again\n",
-            sim::to_string(cursor_->cluster().now()));
+            "step added at {}; it also applies if you go back and pass this time again\n{}",
+            sim::to_string(cursor_->cluster().now()),
+            replaced == 0 ? ""
+                          : fmt::format("it replaces {} that you had added later in the run\n",
+                                        counted(replaced, "step")));
     }
     restart(AppliedSteps{faults().edited(*edit)});
     if (undoing.position != 0)

@@ -184,11 +184,12 @@ std::string DebugSession::what_happened()
     }
     if (cursor_->position() == 0)
         return "before the first event\n";
-    std::string text = numbered_lines(cursor_->trace().in_words());
+    std::vector<sim::StoryEvent> const& told = cursor_->trace().told();
+    std::string text = numbered_lines(told.empty() ? cursor_->full_trace() : told);
     if (text.empty())
         text = fmt::format("{:>14}  internal event; `step` advances to the next decision  #{}\n",
                            sim::to_string(cluster.last().event.time), cursor_->last_event());
-    return text;
+    return told.empty() ? text + named_events_text(cluster, notes_at_most) : text;
 }
 
 void DebugSession::go_on(std::function<bool()> const& enough)
@@ -200,7 +201,8 @@ void DebugSession::go_on(std::function<bool()> const& enough)
 
 std::string DebugSession::step(std::string const& rest)
 {
-    for (std::uint64_t i = count_or(rest, 1); i != 0 && !cursor_->over() && !interrupted_flag(); --i)
+    for (std::uint64_t i = count_or(rest, 1); i != 0 && !cursor_->over() && !interrupted_flag();
+         --i)
         go_on([this] { return !cursor_->trace().told().empty(); });
     return what_happened();
 }
@@ -218,17 +220,19 @@ std::string DebugSession::next(std::string const& rest)
                           meant.empty() ? "`show` lists the names" : meant);
     }
     go_on([&] {
-        return std::any_of(
-            cursor_->trace().told().begin(), cursor_->trace().told().end(), [&](sim::StoryEvent const& event) {
-                return rest.empty() ? event.node == name : !part_about(event, name).notes.empty();
-            });
+        return std::any_of(cursor_->trace().told().begin(), cursor_->trace().told().end(),
+                           [&](sim::StoryEvent const& event) {
+                               return rest.empty() ? event.node == name
+                                                   : !part_about(event, name).notes.empty();
+                           });
     });
     return what_happened();
 }
 
 std::string DebugSession::event(std::string const& rest)
 {
-    for (std::uint64_t i = count_or(rest, 1); i != 0 && !cursor_->over() && !interrupted_flag(); --i)
+    for (std::uint64_t i = count_or(rest, 1); i != 0 && !cursor_->over() && !interrupted_flag();
+         --i)
         cursor_->step();
     return what_happened();
 }
@@ -277,16 +281,17 @@ std::string DebugSession::run(std::string const& rest)
         cursor_->go_to(printed_time("run", rest));
         std::string const last = what_happened();
         return cursor_->over() ? last
-                            : fmt::format("{}; last event:\n{}",
-                                          sim::to_string(cursor_->cluster().now()), last);
+                               : fmt::format("{}; last event:\n{}",
+                                             sim::to_string(cursor_->cluster().now()), last);
     }
-    conditions_.push_back(read_condition(cursor_->simulation().steps().with_parsed_steps(), rest, "run"));
+    conditions_.push_back(
+        read_condition(cursor_->simulation().steps().with_parsed_steps(), rest, "run"));
     std::size_t const number = cursor_->cluster().watch(*conditions_.back());
     if (cursor_->cluster().seen(number) != 0)
         return "the condition is already true\n";
     go_on([&] { return cursor_->cluster().seen(number) != 0; });
     return (cursor_->cluster().seen(number) != 0 ? "stopped, condition reached: "
-                                              : "condition not reached: ") +
+                                                 : "condition not reached: ") +
            rest + "\n" + what_happened();
 }
 
@@ -302,7 +307,8 @@ std::string DebugSession::back_to(std::string const& wanted)
         return [&] { return std::exchange(is_named, false); };
     };
     auto const test_of_condition = [&](kafka::Cluster& cluster) -> RunCursor::Test {
-        conditions_.push_back(read_condition(cursor_->simulation().steps().with_parsed_steps(), wanted, "back"));
+        conditions_.push_back(
+            read_condition(cursor_->simulation().steps().with_parsed_steps(), wanted, "back"));
         return [&cluster, number = cluster.watch(*conditions_.back()),
                 before = std::uint64_t{0}]() mutable {
             return std::exchange(before, cluster.seen(number)) != cluster.seen(number);
@@ -348,9 +354,9 @@ std::string DebugSession::show(std::string const& rest)
     std::string const what = first_word_and_rest(rest).first;
     if (what == "event") {
         std::string text;
-        for (sim::StoryEvent const& each : cursor_->trace().in_words())
+        for (sim::StoryEvent const& each : cursor_->full_trace())
             text += numbered_lines(each, each.notes.size());
-        return text;
+        return text + named_events_text(cursor_->cluster(), SIZE_MAX);
     }
     if (what == "faults" || what == "fault")
         return faults().text(cursor_->cluster().now());

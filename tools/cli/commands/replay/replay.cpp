@@ -233,8 +233,9 @@ public:
         if (!arguments_.quiet && stopped_)
             fmt::print(stderr, "to inspect this state: odradek debug {}{} {}\n",
                        shell_word(run_.given), run_.over_name,
-                       moment_.event ? fmt::format("--event {}", *moment_.event)
-                                     : "--until " + kafka::duration_text(*moment_.time - sim::Instant{}));
+                       moment_.event
+                           ? fmt::format("--event {}", *moment_.event)
+                           : "--until " + kafka::duration_text(*moment_.time - sim::Instant{}));
         fmt::print(stderr, "repeat: {}\n", command());
         return code;
     }
@@ -374,6 +375,8 @@ private:
             return ExitCode::interrupted;
         if (where.empty())
             return repeat();  // It breaks before that moment, and says why.
+        if (changed.scenario != run_.scenario)
+            where = "from the start";
         check_beginning(as_it_was.result.digest, run_.saved && run_.saved->complete);
         return compare(changed, as_it_was, std::move(with_it),
                        fmt::format("{}: {}", where, fmt::join(arguments_.then, ", ")));
@@ -392,7 +395,7 @@ private:
             }
             if (!run_to(*cluster, {}))
                 return false;
-            changed.scenario = AppliedFaults(*cluster, steps.with_parsed_steps()).edited(*edit);
+            changed.scenario = AppliedFaults(*cluster, steps).edited(*edit);
             changed.alone.variants.front().scenario = changed.scenario;
             steps = AppliedSteps(changed.scenario);
             cluster = std::make_unique<Cluster>(changed.scenario, run_.seed);

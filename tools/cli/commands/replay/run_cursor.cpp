@@ -91,22 +91,52 @@ void RunCursor::go_to(sim::Instant time)
     };
     if (advance())
         step_until(cluster(), last, [&] { return step() && advance(); });
+    if (!over() && hearing_.told().empty() && cluster().now() > time)
+        if (std::uint64_t const traced = last_traced_since(time); traced != 0)
+            return go_to(traced);
     if (hearing_.told().empty() && is_traced_[position()]) {  // A copy has no trace.
         std::uint64_t const here = position();
         resume(checkpoints_.before(here));
         go_to(here);
     }
-    if (!over() && !interrupted_flag() && cluster().now() <= time)
+    if (!over() && advance() && cluster().now() <= time)
         cluster().run_until(time);
 }
 
-void RunCursor::add_steps(std::string const& given, std::string_view option)
+// Routine events count too, because `explain` prints their times.
+std::uint64_t RunCursor::last_traced_since(sim::Instant time) const
 {
-    state_->steps().add_timeline(given, option, cluster());
+    auto const copy = copy_of(checkpoints_.before(time));
+    kafka::Cluster& repeated = copy->cluster();
+    step_until(repeated, time - sim::Duration{1}, [&] { return copy->step(); });
+    std::uint64_t found = 0;
+    repeated.listen([&](sim::StoryEvent const&) { found = repeated.events_handled(); },
+                    sim::Telling::everything);
+    while (repeated.events_handled() < position() && copy->step())
+        if (repeated.last().to_process && !repeated.observations().empty())
+            found = repeated.events_handled();
+    return found;
+}
+
+std::vector<sim::StoryEvent> RunCursor::full_trace() const
+{
+    if (position() == 0)
+        return {};
+    auto const copy = copy_of(checkpoints_.before(position()));
+    while (copy->cluster().events_handled() + 1 < position() && copy->step()) {
+    }
+    return tell_events(copy->cluster(), {last_event()}, position(), sim::Telling::everything,
+                       [&] { return copy->step(); });
+}
+
+std::size_t RunCursor::add_steps(std::string const& given, std::string_view option)
+{
+    std::size_t const replaced = state_->steps().add_timeline(given, option, cluster());
     checkpoints_.forget_after(position());
     journal_.forget_after(position());
     is_traced_.resize(position() + 1);
     ending_.reset();
+    return replaced;
 }
 
 std::uint64_t RunCursor::last_traced_before(std::uint64_t end) const

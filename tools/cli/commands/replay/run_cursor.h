@@ -26,12 +26,13 @@ public:
     bool over() const { return cluster().over(); }
     std::uint64_t last_event() const { return cluster().last().event.seq; }
     Hearing const& trace() const { return hearing_; }  // Of the last event.
+    std::vector<sim::StoryEvent> full_trace() const;   // The same with its routine notes.
 
     bool step();  // False when the run is over.
     void go_to(std::uint64_t target);
-    void go_to(sim::Instant time);  // Includes the events at that time.
-    // Steps that stay in the run, also after a move back.
-    void add_steps(std::string const& given, std::string_view option);
+    void go_to(sim::Instant time);  // To the last traced event in its microsecond, if any.
+    // Steps that stay in the run, also after a move back; see AppliedSteps::add_timeline().
+    std::size_t add_steps(std::string const& given, std::string_view option);
 
     // -- These return 0 if there is no such position.
     std::uint64_t last_traced_before(std::uint64_t end) const;
@@ -57,6 +58,7 @@ private:
     std::unique_ptr<SimulationState> copy_of(SimulationState const& checkpoint) const;
     void resume(SimulationState const& checkpoint);
     void skip_to(std::uint64_t target);
+    std::uint64_t last_traced_since(sim::Instant time) const;
 
     sim::Telling telling_;
     std::unique_ptr<SimulationState> state_;

@@ -10,6 +10,8 @@
 #include <fmt/ranges.h>
 
 #include "model/base/text/spelling.h"
+#include "model/scenario/conditions/event_table.h"
+#include "sim/trace/one_line.h"
 #include "tools/cli/commands/replay/internals_text.h"
 #include "tools/cli/commands/replay/narrow_text.h"
 #include "tools/cli/commands/replay/run_change.h"
@@ -44,7 +46,10 @@ std::string violations_text(ViewSource const& source)
     std::string text;
     for (kafka::check::Violation const& violation : source.cluster.violations())
         text += violation_text(violation);
-    return text.empty() ? "no invariant has been violated so far\n" : text;
+    if (!text.empty())
+        return text;
+    return source.cluster.over() ? "no invariant has been violated\n"
+                                 : "no violation so far, but some checks run only at the end\n";
 }
 
 std::string overview_text(ViewSource const& source)
@@ -220,6 +225,8 @@ UserError unknown_state(kafka::Cluster const& cluster, std::string const& what)
     names.insert(names.begin(), "faults");
     std::string const kinds = kafka::quoted_list(names, "and");
     std::vector<std::string> const known = names_so_far(cluster);
+    if (std::ranges::contains(known, what))
+        return usage_error(fmt::format("\"{}\" has no state to show at this time", what));
     names.insert(names.end(), known.begin(), known.end());
     std::string const meant = kafka::did_you_mean(kafka::nearest_names(what, names));
     return usage_error(fmt::format("cannot show \"{}\"", what),
@@ -239,6 +246,10 @@ std::string state_text(SimulationState const& simulation, std::string const& wha
 try {
     ViewSource const& source = simulation.view_source();
     auto const [word, name] = first_word_and_rest(what);
+    if (!word.empty() && !std::ranges::contains(state_kinds, word, &StateKind::name))
+        for (auto const named : {process_text, partition_text, group_text, transactions_text})
+            if (std::string text = named(source, what); !text.empty())
+                return text;
     for (StateKind const& kind : state_kinds) {
         // "partitions" and "p" both mean "partition".
         if (!kind.name.starts_with(word) && word != std::string{kind.name} + "s")
@@ -251,12 +262,29 @@ try {
                               fmt::format("`show {}` lists the names", kind.name));
         return text;
     }
-    for (auto const named : {process_text, partition_text, group_text, transactions_text})
-        if (std::string text = named(source, what); !text.empty())
-            return text;
     throw unknown_state(source.cluster, what);
 } catch (SimulationError const& error) {
     throw usage_error(error.what());
+}
+
+std::string named_events_text(kafka::Cluster const& cluster, std::size_t most)
+{
+    std::string text;
+    std::size_t count = 0;
+    for (auto const& [observation, row] :
+         std::views::cartesian_product(cluster.observations(), kafka::event_rows())) {
+        if (!row.occurs_in(observation) || ++count > most)
+            continue;
+        std::vector<std::string> fields;
+        for (kafka::EventField const& field : row.fields)
+            if (field.values != nullptr)
+                fields.push_back(
+                    fmt::format("{} {}", field.name,
+                                fmt::join(field.values(observation, cluster.names()), " ")));
+        text += sim::one_line(fmt::format("      -> {}: {}", row.name, fmt::join(fields, ", ")));
+        text += '\n';
+    }
+    return count > most ? text + fmt::format("      -> and {} more\n", count - most) : text;
 }
 
 std::string violation_text(kafka::check::Violation const& violation)

@@ -14,6 +14,8 @@ namespace odradek::cli {
 std::string state_text(SimulationState const& simulation, std::string const& what);
 std::vector<std::string_view> kinds_of_state();
 
+// The events of the condition language that the cluster's last event is, with their fields.
+std::string named_events_text(kafka::Cluster const& cluster, std::size_t most);
 std::string violation_text(kafka::check::Violation const& violation);
 
 }  // namespace odradek::cli

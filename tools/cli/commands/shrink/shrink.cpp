@@ -6,14 +6,12 @@
 #include <filesystem>
 #include <memory>
 #include <optional>
-#include <ranges>
 #include <set>
 #include <utility>
 #include <variant>
 
 #include <fmt/format.h>
 
-#include "model/analysis/explain/explanation.h"
 #include "model/analysis/shrink/written_out.h"
 #include "model/base/text/spelling.h"
 #include "model/cluster/cluster.h"
@@ -30,7 +28,6 @@
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/values.h"
-#include "tools/cli/report/explanation/question.h"
 #include "tools/cli/runner/loading/exhibits.h"
 #include "tools/cli/runner/loading/named_run.h"
 #include "tools/cli/runner/loading/scenario_name.h"
@@ -191,21 +188,6 @@ Scenario write_out(Beginning const& start, std::optional<ShrinkTarget> const& un
     return kafka::shrink::written_out(cluster, start.run.seed);
 }
 
-// The steps that are closest to the failure in its causal graph.
-std::vector<std::size_t> closest_steps(Failing const& failing)
-{
-    constexpr std::size_t most = 12;  // They make 66 pairs.
-    kafka::explain::Prospect const run{std::make_shared<Scenario const>(failing.scenario),
-                                       *failing.scenario.run.seed, failing.breach.name};
-    kafka::Cluster cluster(run.scenario, run.seed);
-    kafka::explain::Chronicle const chronicle(cluster, question_about(failing.breach, run));
-    std::vector<std::size_t> steps = kafka::explain::timeline_behind(chronicle) |
-                                     std::views::take(most) |
-                                     std::ranges::to<std::vector<std::size_t>>();
-    std::ranges::sort(steps);
-    return steps;
-}
-
 // Steps have names for others to speak of them.
 void drop_unused_ids(Scenario& scenario)
 {
@@ -296,7 +278,6 @@ static ExitCode shrink(ShrinkArguments const& arguments)
     expect_only(failing.scenario, failing.breach);
     Shrunk shrunk;
     shrunk.before = failing.scenario;
-    plan.causal_steps = closest_steps;
     Shrinking shrinking(std::move(failing), plan);
     Failing const& smallest = shrinking.run();
     shrunk.after = smallest.scenario;

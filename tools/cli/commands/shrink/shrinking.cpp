@@ -277,7 +277,7 @@ bool Shrinking::take_all(Ways const& ways)
     }
 }
 
-bool Shrinking::leave_out_steps()
+bool Shrinking::leave_out_steps(std::uint64_t seeds)
 {
     Scenario const all = smallest_.scenario;
     kafka::shrink::ddmin(all.timeline.size(), [&](std::vector<kafka::shrink::Subset> const& tries) {
@@ -286,7 +286,7 @@ bool Shrinking::leave_out_steps()
             ideas.push_back(kafka::shrink::with_steps(all, some));
             ideas.back().run.seed = smallest_.scenario.run.seed;
         }
-        return take_first(ideas);
+        return take_first(ideas, seeds);
     });
     return smallest_.scenario.timeline.size() < all.timeline.size();
 }
@@ -300,17 +300,12 @@ bool Shrinking::end_sooner()
         .has_value();
 }
 
-Scenario Shrinking::with_causal_steps()
+// Other steps may fail sooner, so the smallest scenario keeps them.
+Scenario Shrinking::with_necessary_steps()
 {
-    Scenario const& scenario = smallest_.scenario;
-    if (!plan_.causal_steps || cause_.breach.is_internal_error())
-        return scenario;
-    // The event numbers of the failure must be those of this scenario.
-    std::atomic<bool> const goes_on{false};
-    std::uint64_t events = 0;
-    std::optional<Failing> const failing = fail(scenario, *scenario.run.seed, goes_on, events);
-    ++runs_;
-    return failing ? kafka::shrink::with_steps(scenario, plan_.causal_steps(*failing)) : scenario;
+    Failing all = smallest_;
+    leave_out_steps(1);
+    return std::exchange(smallest_, std::move(all)).scenario;
 }
 
 bool Shrinking::find_few_reliable_steps(Scenario const& origin)
@@ -340,7 +335,7 @@ void Shrinking::find_few_steps()
             if (smallest_.scenario.timeline.size() <= count)
                 return;
             // Each step is tried alone, but there are many pairs.
-            if (count == 2 && !many_partitions && find_few_reliable_steps(with_causal_steps()))
+            if (count == 2 && !many_partitions && find_few_reliable_steps(with_necessary_steps()))
                 return;
             if (take_first(kafka::shrink::with_few_steps(smallest_.scenario, smallest_.spot, count,
                                                          many_partitions),

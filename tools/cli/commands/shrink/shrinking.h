@@ -13,8 +13,8 @@
 #include "model/analysis/shrink/simpler.h"
 #include "model/analysis/shrink/situation.h"
 #include "model/scenario/scenario.h"
-#include "tools/cli/output/terminal.h"
 #include "tools/cli/commands/shrink/target.h"
+#include "tools/cli/output/terminal.h"
 
 namespace odradek::cli {
 
@@ -46,8 +46,6 @@ public:
         bool quiet{false};
         // Replaces run_one(), to check properties in code. It is called on the thread of run().
         std::function<RunRecord(RunRequest const&)> run{};
-        // The steps to try first, in ascending order. Empty: all are tried.
-        std::function<std::vector<std::size_t>(Failing const&)> causal_steps{};
     };
 
     Shrinking(Failing start, Plan plan);
@@ -98,8 +96,8 @@ private:
     bool has_the_cause(Failing const& found) const;
     // As long as one of them can be taken.
     bool take_all(Ways const& ways);
-    bool leave_out_steps();
-    kafka::Scenario with_causal_steps();
+    bool leave_out_steps(std::uint64_t seeds = seeds_each);
+    kafka::Scenario with_necessary_steps();
     bool find_few_reliable_steps(kafka::Scenario const& origin);
     void find_few_steps();
     bool end_sooner();

@@ -8,6 +8,7 @@
 
 #include "model/base/text/spelling.h"
 #include "model/cluster/group_view.h"
+#include "model/cluster/outcome/results.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
@@ -138,6 +139,10 @@ std::vector<std::string> names_so_far(kafka::Cluster const& cluster)
         names.push_back(entry.transactional_id);
     for (auto const& [name, group] : kafka::view::groups(cluster))
         names.push_back(name);
+    for (kafka::Workload const& workload : cluster.scenario().workloads)
+        if (std::string group = kafka::group_of(workload);
+            !group.empty() && !std::ranges::contains(names, group))
+            names.push_back(std::move(group));
     return names;
 }
 
