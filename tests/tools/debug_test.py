@@ -177,6 +177,14 @@ class Views(Case):
         self.assertIn("in-0: a batch awaits the response of broker-2", text)
         self.assertIn("in-0: it fetches at offset", self.last(scenario, "run 9s", "show g[0]"))
 
+    def test_the_end_of_a_repaired_power_loss_does_not_end_the_next(self):
+        steps = [{"at": "5s", "do": "power-loss", "for": "10s"}, {"at": "7s", "do": "restart"},
+                 {"at": "9s", "do": "power-loss", "for": "15s"}]
+        scenario = shop([step | {"target": "broker:1"} for step in steps])
+        for time, state in ((8, "up"), (20, "powered off"), (25, "up")):
+            self.assertIn(f"broker-1 is {state}",
+                          self.last(scenario, f"run {time}s", "show broker-1"))
+
     def test_a_name_precedes_an_abbreviation(self):
         self.assertIn("group g is Stable", self.last(shop(), "run 9s", "show g"))
 

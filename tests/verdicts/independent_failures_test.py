@@ -109,11 +109,12 @@ class IndependentFailures(unittest.TestCase):
     def test_a_fault_excuses_no_failed_work_after_its_repair(self):
         cut = {"id": "a", "at": "5s", "do": "partition", "between": ["broker:1", "broker:2"]}
         pause = {"at": "5s", "do": "pause", "target": "broker:1"}
+        restart = {"do": "restart", "target": "broker:1"}
         for fault, repair in ((cut, {"do": "heal"}), (cut, {"do": "heal", "with": {"step": "a"}}),
                               (cut, {"do": "heal", "target": "brokers"}),
                               (pause, {"do": "resume", "target": "broker:[1-2]"}),
-                              (pause | {"do": "power-loss"},
-                               {"do": "restart", "target": "broker:1"})):
+                              (pause | {"do": "power-loss"}, restart),
+                              (pause | {"do": "disk-wipe"}, restart)):
             for length in ({}, {"for": "110s"}):
                 with self.subTest(repair=repair, length=length):
                     given = combined({"left": mistakes("left")[0][1]})

@@ -132,6 +132,13 @@ void Sequencer::perform(sim::Timeline::Due due)
     drivers_.steps.before_step(step, state_.applied.back());
     apply(step);
     drivers_.steps.after_step(step);
+    // A restart has restored the power, so the end of that loss must not end a later one.
+    if (action.verb == Verb::restart)
+        for (ActiveFault& fault : state_.active_faults)
+            std::erase_if(fault.undo, [&](Undo const& change) {
+                auto const* const power = std::get_if<PowerOn>(&change);
+                return power != nullptr && std::ranges::contains(step.targets, power->node);
+            });
     if (!step.fault.undo.empty())
         state_.active_faults.push_back(std::move(step.fault));
 }

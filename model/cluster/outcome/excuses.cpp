@@ -151,6 +151,7 @@ bool selects_all_of(Selector const& selector, Selector const& others)
     return !others.empty() && std::ranges::all_of(others.terms, [&](SelectorTerm const& term) {
         return std::ranges::contains(selector.terms, term) ||
                (term.kind == SelectorKind::broker && has_kind(SelectorKind::brokers)) ||
+               (term.kind == SelectorKind::zookeeper && has_kind(SelectorKind::zookeepers)) ||
                (term.kind == SelectorKind::controller && has_kind(SelectorKind::controllers));
     });
 }
@@ -159,9 +160,10 @@ bool selects_all_of(Selector const& selector, Selector const& others)
 bool heals_all_links(Selector const& healed, Action const& fault)
 {
     auto const is_left_out = [&](Selector const& side) { return !selects_all_of(healed, side); };
-    return healed.empty() ||
-           (fault.between.empty() ? !is_left_out(fault.target)
-                                  : std::ranges::count_if(fault.between, is_left_out) <= 1);
+    if (healed.empty() || fault.between.empty())
+        return healed.empty() || !is_left_out(fault.target);
+    return std::ranges::count_if(fault.between, is_left_out) <= 1 ||
+           (!fault.symmetric && !is_left_out(fault.between.front()));
 }
 
 bool repairs_fault(Action const& repair, Deed const& applied)
@@ -177,8 +179,8 @@ bool repairs_fault(Action const& repair, Deed const& applied)
                (heal == nullptr || heal->step.empty() || heal->step == applied.id) &&
                heals_all_links(repair.target, fault);
     }
-    bool const stops =
-        fault.verb == Verb::crash || fault.verb == Verb::shutdown || fault.verb == Verb::power_loss;
+    bool const stops = fault.verb == Verb::crash || fault.verb == Verb::shutdown ||
+                       fault.verb == Verb::power_loss || fault.verb == Verb::disk_wipe;
     return selects_all_of(repair.target, fault.target) &&
            ((stops && repair.verb == Verb::restart) ||
             (fault.verb == Verb::pause && repair.verb == Verb::resume));
