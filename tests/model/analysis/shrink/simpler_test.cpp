@@ -160,12 +160,16 @@ TEST_CASE("what fails at a moment need not go on for long")
 
 TEST_CASE("everything that is said is left out once, and what is needed to read it is not")
 {
-    Scenario const scenario = test::make_scenario();
+    Scenario scenario = test::make_scenario();
+    ConfigMap const protective{{"min.insync.replicas", "2"}};
+    scenario.topics.front().config = protective;
+    scenario.topics.front().config["retention.ms"] = "5000";
     Simpler const all = with_less_said(scenario, true);
     auto const some = [&](auto const& is_so) { return std::any_of(all.begin(), all.end(), is_so); };
     CHECK(some([](Scenario const& one) { return one.cluster.brokers.racks.empty(); }));
-    CHECK(some([](Scenario const& one) { return one.topics.front().config.empty(); }));
+    CHECK(some([&](Scenario const& one) { return one.topics.front().config == protective; }));
     for (Scenario const& one : all) {
+        CHECK(one.topics.front().config.contains("min.insync.replicas"));
         CHECK(one.name == scenario.name);
         CHECK(one.topics.size() == scenario.topics.size());
     }
