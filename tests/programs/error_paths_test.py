@@ -6,7 +6,9 @@ import sys
 from xml.etree import ElementTree
 
 from harness import ProgramTest, fixture, main
+from launcher import case_sample
 
+load_tests = case_sample
 CORRECT = "insist(lambda: send('bills'))"
 PARKS = "send('bills') or insist(lambda: send('parked'))"
 SEND_FAILS = "app:produce-bills:fails"

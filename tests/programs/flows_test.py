@@ -5,7 +5,9 @@ import unittest
 from pathlib import Path
 
 from harness import ProgramTest, fixture
+from launcher import case_sample
 
+load_tests = case_sample
 ORDERS = {"topic": "orders", "id": "json:/order"}
 INVOICES = {"topic": "invoices", "id": "json:/order"}
 ACCEPTED = {"line": "accepted {id}"}

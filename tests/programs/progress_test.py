@@ -3,7 +3,9 @@
 import unittest
 
 from harness import ProgramTest, fixture
+from launcher import case_sample
 
+load_tests = case_sample
 CONFIG = {
     "offsets.topic.num.partitions": 1,
     "offsets.topic.replication.factor": 1,

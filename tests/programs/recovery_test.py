@@ -3,8 +3,10 @@
 import json
 
 from harness import main
+from launcher import case_sample
 from service_cases import INVOICES, ORDERS, ServiceCase
 
+load_tests = case_sample
 DEAD = {"topic": "dead"}
 OUTAGE = {"at": "5s", "do": "crash", "target": "service:store", "for": "3s"}
 KILL = {"at": "5s", "do": "kill-client", "target": "programs", "for": "1s"}

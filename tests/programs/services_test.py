@@ -5,8 +5,10 @@ import shlex
 import socket
 
 from harness import main
+from launcher import case_sample
 from service_cases import INVOICES, ORDERS, ROWS, STORE, ServiceCase, script
 
+load_tests = case_sample
 RETRY = """
 def add(order):
     while True:

@@ -5,7 +5,9 @@ import json
 import shlex
 
 from harness import ProgramTest, fixture, main
+from launcher import case_sample
 
+load_tests = case_sample
 ORDER = ["--request", """curl localhost:8000/orders --json '{"count": 1, "userId": 1}'"""]
 RECORD = ["--record", 'orders={"id": "a"}']
 KILL = {"at": "15s", "do": "kill-client", "target": "programs", "for": "2s"}

@@ -13,7 +13,9 @@ import urllib.parse
 import venv
 
 from harness import ProgramTest, fixture, main
+from launcher import case_sample
 
+load_tests = case_sample
 MUTATIONS = int(os.environ.get("ODRADEK_MUTATIONS", "40"))
 ORDER = """curl -sX POST 'http://localhost:8000/carts/{cartId}/orders' \\
     -H "Idempotency-Key: 1" --json '{"productId": 1, "customer": "ada"}'"""

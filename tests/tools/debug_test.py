@@ -8,8 +8,9 @@ import unittest
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
-from launcher import call, call_json, first_run, main, odradek
+from launcher import call, call_json, case_sample, first_run, main, odradek
 
+load_tests = case_sample
 TRACED = re.compile(r"(\d+\.\d{6} s)  .*?#(\d+)\n", re.S)
 
 

@@ -11,8 +11,9 @@ import unittest
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
 from evidence import cause_names, healthy
 from failed_append_test import filling_disk
-from launcher import call, call_json, first_run, main, odradek
+from launcher import call, call_json, case_sample, first_run, main, odradek
 
+load_tests = case_sample
 KINDS = ["classic", "kip848", "transform", "share"]
 
 
