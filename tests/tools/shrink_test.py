@@ -42,8 +42,10 @@ class Shrunk(Case):
         self.assertLess(after["durationNs"], before["durationNs"])
         with open(self.file, encoding="utf-8") as file:
             text = file.read()
-        self.assertLessEqual(len(text.splitlines()), 30, text)
+        self.assertLessEqual(len(text.partition('"sometimes"')[0].splitlines()), 25, text)
         scenario = json.loads(text)
+        self.assertEqual([one["when"]["event"] for one in scenario["expect"]["sometimes"]],
+                         ["LogRecovered"])
         self.assertEqual(scenario["name"], "forgotten-epoch")
         self.assertEqual(scenario["protocol"], {"recover-epoch-zero": "off"})
         self.assertNotIn("chaos", scenario)
