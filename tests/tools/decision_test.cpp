@@ -11,11 +11,11 @@ namespace odradek::tests::decision {
 
 namespace {
 
+using cli::Recurrence;
 using cli::assess::Comparison;
 using cli::assess::Control;
 using cli::assess::Counts;
 using cli::assess::Evidence;
-using cli::assess::Recurrence;
 using cli::assess::Status;
 
 constexpr int absent = -1;  // The control does not differ from the file.

@@ -1,3 +1,4 @@
+subdir('common')
 subdir('explore')
 subdir('headroom')
 subdir('output')

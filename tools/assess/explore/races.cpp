@@ -5,7 +5,6 @@
 #include <utility>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "tools/assess/explore/search/confirmation.h"
 #include "tools/assess/explore/space/adaptation.h"
@@ -117,42 +116,35 @@ void confirm_within_budget(Finding& finding, Exploration const& all)
     }
 }
 
-// "power-loss of rack a for 1.2 s, then crash of broker:1 for 25 s"
-std::string short_fault_list(Faults const& faults)
+// A symptom merges several violations, and that of a loss or of duplicates has no name.
+kafka::Finding violation_behind(kafka::Finding const& symptom)
 {
-    std::vector<std::string> parts;
-    for (Fault const& fault : faults) {
-        std::string const& target = fault.target_text;
-        parts.push_back(fmt::format("{} of {} for {}", name_of(fault.kind),
-                                    target.substr(0, target.find(" [")),
-                                    to_string(1_ms * fault.duration.ms())));
+    auto const& attribution = symptom.attribution;
+    std::string name = attribution ? attribution->invariant : symptom.name;
+    if (name.empty())
+        name = symptom.kind == kafka::FindingKind::lost ? "lost-write" : "duplicate";
+    kafka::Finding violation(kafka::kind_of_failure(name), kafka::Finding::Source::violation, name,
+                             "");
+    if (attribution) {
+        violation.partition = attribution->partition;
+        kafka::explain::set_cause(violation, attribution->cause);
     }
-    return fmt::to_string(fmt::join(parts, ", then "));
+    return violation;
 }
 
 Race race_of(Finding const& finding, Exploration const& all)
 {
-    kafka::Finding const& symptom = finding.symptom;
     Race race;
-    race.faults = short_fault_list(finding.confirmed ? finding.faults : finding.reduced_faults);
-    race.result = (symptom.name.empty() ? symptom.what : symptom.name + " is violated") +
-                  (finding.confirmed ? "" : " (reduced scenario)");
-    race.invariant = symptom.attribution ? symptom.attribution->invariant : symptom.name;
-    if (race.invariant.empty())
-        race.invariant = category_of(symptom) == Category::loss ? "lost-write" : "duplicate";
-    if (symptom.attribution)
-        race.cause = *symptom.attribution;
+    race.violation = violation_behind(finding.symptom);
     race.scenario = finding.confirmed ? finding.full.scenario : finding.reduced;
     race.recurrence = finding.recurrence;
     race.recurrence_in = [context = all.context, full = all.classes[finding.origin].full,
                           faults = finding.reduced_faults, wanted = finding.reduced_symptom](
                              kafka::Scenario const& changed, std::optional<unsigned> runs) {
         Subject const subject = adapt_subject(full, baseline_for_races(changed).scenario);
-        Recurrence result;
-        within_budget([&] {
-            result = measure_recurrence(wanted, adapt_faults(faults, subject, context.space),
-                                        reduce(subject), context, runs);
-        });
+        Recurrence const result = measure_recurrence(
+            wanted, adapt_faults(faults, subject, context.space), reduce(subject), context, runs);
+        context.check_budget();
         return result;
     };
     return race;
@@ -169,23 +161,18 @@ Races find_races(kafka::Scenario const& scenario, std::shared_ptr<CampaignRunner
     all.context.quiet = true;
     all.context.reports_explained_doubts = true;
     Races races;
-    bool const is_finished = within_budget([&] {
-        if (work_fails_without_faults(survey_cluster(all)))
-            races.gaps.emplace_back("the clients fail even without a fault");
-        else if (all.classes.empty())
-            races.gaps.emplace_back("the cluster has no topic to search");
-        else
-            search_reduced_scenarios(all, races);
-        for (Finding& finding : all.findings) {
-            all.measure(finding);
-            confirm_within_budget(finding, all);
-            races.runs += finding.recurrence.runs + finding.attempts;
-        }
-    });
-    if (!is_finished)
-        races.gaps.emplace_back("the search was stopped");
-    for (Finding const& finding : all.findings)
+    if (work_fails_without_faults(survey_cluster(all)))
+        races.gaps.emplace_back("the clients fail even without a fault");
+    else if (all.classes.empty())
+        races.gaps.emplace_back("the cluster has no topic to search");
+    else
+        search_reduced_scenarios(all, races);
+    for (Finding& finding : all.findings) {
+        all.measure(finding);
+        confirm_within_budget(finding, all);
+        races.runs += finding.recurrence.runs + finding.attempts;
         races.found.push_back(race_of(finding, all));
+    }
     return races;
 }
 

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/base/words/listed.h"
+#include "tools/assess/common/result_output.h"
 #include "tools/assess/output/sentences.h"
 
 namespace odradek::cli::assess {
@@ -79,12 +80,12 @@ nlohmann::ordered_json comparison_json(Assessment const& result)
     Reference const* const reference = result.options.reference.get();
     if (reference == nullptr)
         return nullptr;
-    auto const value = [](std::string const& text) { return text.empty() ? Json() : Json(text); };
     Json changes = Json::array();
     for (auto const& [pointer, before, after] : reference->changes)
-        changes.push_back({{"pointer", pointer}, {"from", value(before)}, {"to", value(after)}});
+        changes.push_back(
+            {{"pointer", pointer}, {"from", null_if_empty(before)}, {"to", null_if_empty(after)}});
     return {{"name", reference->name},
-            {"reason", value(reference->obstacle)},
+            {"reason", null_if_empty(reference->obstacle)},
             {"changes", changes},
             {"worse", regressions_of(result)}};
 }

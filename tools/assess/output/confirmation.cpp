@@ -11,7 +11,6 @@
 #include "tools/assess/output/sentences.h"
 #include "tools/cli/output/markdown.h"
 #include "tools/cli/output/screen.h"
-#include "tools/cli/output/values.h"
 #include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli::assess {
@@ -25,8 +24,7 @@ RealCommand real_command_of(Output const& output, RunScenario const& run, Harm c
     if (std::string reason = entry_points.real_obstacle(*run, harm); !reason.empty())
         return {.reason = std::move(reason)};
     std::string const file = output.file_of(run);
-    return {file, fmt::format("odradek run {}{}{}", shell_word(file), output.run_options,
-                              entry_points.real_confirmation(*run))};
+    return {file, repeat_command(file, output.run_options + entry_points.real_confirmation(*run))};
 }
 
 // Nothing for a race, which is not a run of the plan.

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/trace/one_line.h"
+#include "tools/assess/common/result_output.h"
 #include "tools/assess/output/comparison.h"
 #include "tools/assess/output/headroom_text.h"
 #include "tools/assess/output/origins.h"
@@ -20,13 +21,6 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-Json text_or_null(std::string const& text) { return text.empty() ? Json() : Json(text); }
-
-Json recurrence_json(Recurrence const& found)
-{
-    return {{"hits", found.hits}, {"runs", found.runs}};
-}
-
 Json row_json(Output const& output, std::size_t index)
 {
     static std::map<std::string, char const*> const results{{"", "skipped"},
@@ -38,8 +32,8 @@ Json row_json(Output const& output, std::size_t index)
     Json json{{"name", row.failure->name},
               {"title", row.failure->title},
               {"result", results.at(row_mark(output.result, index))},
-              {"reason", text_or_null(row.skipped + row.gap)},
-              {"explanation", text_or_null(row_reason(output.result, index))},
+              {"reason", null_if_empty(row.skipped + row.gap)},
+              {"explanation", null_if_empty(row_reason(output.result, index))},
               {"runs", row.runs}};
     if (!output.result.options.symptom.empty())
         json["symptom"] = {{"runs", row.symptom_runs},
@@ -53,7 +47,7 @@ Json row_json(Output const& output, std::size_t index)
         own = i == delay_column
                   ? Json{{"minNs", cell.least}, {"maxNs", cell.most}}
                   : Json{{"runs", cell.hits}, {"max", cell.most}, {"harm", cell.is_harm}};
-        own["file"] = text_or_null(output.file_of(cell.example));
+        own["file"] = null_if_empty(output.file_of(cell.example));
     }
     return json;
 }
@@ -61,12 +55,12 @@ Json row_json(Output const& output, std::size_t index)
 Json change_json(Output const& output, SafeSetting const& change)
 {
     Json json{{"key", change.key},
-              {"from", text_or_null(change.value)},
-              {"to", text_or_null(change.replacement)},
+              {"from", null_if_empty(change.value)},
+              {"to", null_if_empty(change.replacement)},
               {"place", change.place},
               {"pointer", change.pointer},
-              {"location", text_or_null(output.locate(change.pointer))},
-              {"operation", text_or_null(change.operation)}};
+              {"location", null_if_empty(output.locate(change.pointer))},
+              {"operation", null_if_empty(change.operation)}};
     if (output.sources)
         add_origin_members(json, place_change(*output.sources, change));
     return json;
@@ -80,7 +74,7 @@ Json headroom_json(Output const& /*output*/, HeadroomRow const& row)
     };
     return {{"resource", row.resource.name},
             {"result", results.at(static_cast<std::size_t>(row.result))},
-            {"broker", text_or_null(row.broker)},
+            {"broker", null_if_empty(row.broker)},
             {"now", percent(row.now)},
             {"withoutBroker", percent(row.without_broker)},
             {"withoutZone", percent(row.without_zone)},
@@ -112,8 +106,8 @@ Json finding_json(Output const& output, Finding const& finding)
     return {{"row", all_failures()[finding.row].name},
             {"harm", harm_name(harm)},
             {"kind", harm.kind_name()},
-            {"subject", text_or_null(harm.subject_name())},
-            {"name", text_or_null(harm.name)},
+            {"subject", null_if_empty(harm.subject_name())},
+            {"name", null_if_empty(harm.name)},
             {"text", harm.what},
             {"cause", harm.attribution ? cause_json(*cause_of(harm)) : Json()},
             {"status", status_names.at(static_cast<std::size_t>(finding.status))},
@@ -126,8 +120,8 @@ Json finding_json(Output const& output, Finding const& finding)
             {"exhaustion",
              finding.exhausted.empty() ? Json() : Json(finding.exhausted.begin()->second)},
             {"remedy", finding.remedy ? Json(*finding.remedy) : Json()},
-            {"accept", text_or_null(accept_value(harm))},
-            {"file", text_or_null(output.file_of(finding.example))}};
+            {"accept", null_if_empty(accept_value(harm))},
+            {"file", null_if_empty(output.file_of(finding.example))}};
 }
 
 Json remedy_json(Output const& output, Remedy const& remedy)
@@ -141,22 +135,15 @@ Json remedy_json(Output const& output, Remedy const& remedy)
             {"partial", remedy.is_partial}};
 }
 
-char const* verdict_name(ExitCode code)
-{
-    return code == ExitCode::held       ? "held"
-           : code == ExitCode::violated ? "violated"
-                                        : "inconclusive";
-}
-
 Json patch_json(Output const& output)
 {
     if (!output.patch)
         return {};
     Patch const& patch = *output.patch;
-    Json json{{"file", text_or_null(patch.file)},
+    Json json{{"file", null_if_empty(patch.file)},
               {"command", patch.file.empty() ? Json() : Json(apply_command(patch))},
-              {"error", text_or_null(patch.error)},
-              {"verdict", patch.result ? Json(verdict_name(patch.result->exit_code())) : Json()}};
+              {"error", null_if_empty(patch.error)},
+              {"verdict", patch.result ? Json(json_verdict(patch.result->exit_code())) : Json()}};
     for (char const* const list : {"changes", "manual", "remaining", "risks"})
         json[list] = Json::array();
     for (auto const& [setting, placement] : patch.changes) {
@@ -202,7 +189,7 @@ std::string assessment_json(Output const& output)
     return dump(
         {{"schema", "odradek/assess/1"},
          {"scenario", result.file.name},
-         {"verdict", verdict_name(code)},
+         {"verdict", json_verdict(code)},
          {"exitCode", static_cast<int>(code)},
          {"strict", result.options.is_strict},
          {"stopped", result.is_stopped},
@@ -224,8 +211,8 @@ std::string assessment_json(Output const& output)
          {"precautions", list_json(output, result.precautions, remedy_json)},
          {"assumptions", assumptions_json(output)},
          {"differences", output.differences},
-         {"reduction", text_or_null(result.plan.reduction)},
-         {"raceReduction", text_or_null(result.race_reduction)},
+         {"reduction", null_if_empty(result.plan.reduction)},
+         {"raceReduction", null_if_empty(result.race_reduction)},
          {"changes", result.plan.changes},
          {"cost", {{"runs", output.workers.runs}, {"events", output.workers.events}}},
          {"input", input_text_of(result.file, result.options.states_disk_rate)}});

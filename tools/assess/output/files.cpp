@@ -1,48 +1,27 @@
 // The scenario files that repeat the runs of an assessment, and its HTML report.
 #include <algorithm>
-#include <filesystem>
-#include <set>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "model/scenario/concise.h"
-#include "model/scenario/reader.h"
+#include "tools/assess/common/result_output.h"
 #include "tools/assess/output/comparison.h"
 #include "tools/assess/output/headroom_text.h"
 #include "tools/assess/output/origins.h"
 #include "tools/assess/output/reasons.h"
 #include "tools/assess/output/sentences.h"
 #include "tools/assess/output/symptom_text.h"
-#include "tools/cli/host/whole_file.h"
-#include "tools/cli/output/values.h"
 #include "tools/cli/report/written_reports.h"
-#include "tools/cli/runner/loading/scenario_name.h"
 
 namespace odradek::cli::assess {
 
-std::string file_prefix(std::string const& folder, std::string const& scenario)
-{
-    constexpr std::size_t max_name_length = 200;
-    return std::filesystem::path{folder} / (scenario.substr(0, max_name_length) + "-");
-}
-
-void save_runs(Output& output, std::string const& folder)
+void save_runs(Output& output, FindingFolder& folder)
 {
     Assessment const& result = output.result;
-    std::set<std::string> names;
     auto const save = [&](RunScenario const& run, std::string const& suffix) {
-        constexpr std::size_t max_concise_bytes = 30'000;  // concise_json() takes quadratic time.
-        std::string const stem = scenario_name_from(file_prefix("", result.file.name) + suffix);
-        kafka::Scenario named = *run;
-        named.name = stem;
-        for (int number = 2; !names.insert(named.name).second; ++number)
-            named.name = fmt::format("{}-{}", stem, number);
-        std::string const path = std::filesystem::path{folder} / (named.name + ".json");
-        std::string const text = kafka::resolved_json(named);
-        bool const is_concise = run == result.fixed && text.size() <= max_concise_bytes;
+        using enum FindingFolder::Form;
         output.files.try_emplace(
-            run, write_output(path, is_concise ? kafka::concise_json(named) : text));
+            run, folder.save(*run, suffix, run == result.fixed ? concise : resolved));
     };
     auto const save_finding = [&](Finding const& finding, char const* prefix) {
         if (!output.files.contains(finding.example))
@@ -59,10 +38,9 @@ void save_runs(Output& output, std::string const& folder)
         save_finding(remedy.finding, "partly-fixed-");
     for (Finding const& finding : result.remaining)
         save_finding(finding, "fixed-");
-    if (output.patch && output.patch->result) {
-        output.patch->file = file_prefix(folder, result.file.name) + "remedies.patch";
-        output.patch->file = write_output(output.patch->file, patch_file_text(output));
-    }
+    if (output.patch && output.patch->result)
+        output.patch->file =
+            folder.write(folder.file_name("remedies.patch"), patch_file_text(output));
     if (result.internal_error)
         save(result.internal_error->scenario, "internal-error");
     if (result.fixed)
@@ -107,18 +85,14 @@ void write_run_reports(Output const& output, std::vector<ReportFile> const& file
             named->variant = result.rows[row].failure->title;
             runs.push_back({.scenario = std::move(named), .seed = run->run.seed.value_or(1)});
             if (auto const file = output.files.find(run); file != output.files.end())
-                runs.back().command =
-                    fmt::format("odradek run {}{}", shell_word(file->second), output.run_options);
+                runs.back().command = repeat_command(file->second, output.run_options);
         }
         return indexes[run];
     };
     if (!result.findings.empty())  // The page opens with the first run.
         index_of(result.findings.front().example, result.findings.front().row);
 
-    Table& table = data.tables.emplace_back(Table{heading(result),
-                                                  {{"failure", "failure", TableColumn::Is::text},
-                                                   {"result", "result", TableColumn::Is::text}},
-                                                  {}});
+    Table& table = data.tables.emplace_back(table_of_texts(heading(result), {"failure", "result"}));
     for (std::size_t i = 0; i < shown_columns; ++i)
         table.columns.push_back({columns.at(i).title, columns.at(i).key, TableColumn::Is::text});
     table.columns.push_back({"reason", "reason", TableColumn::Is::text});
@@ -138,10 +112,9 @@ void write_run_reports(Output const& output, std::vector<ReportFile> const& file
         line.cell_runs.emplace_back();
     }
     if (!result.headroom.empty()) {
-        Table& headroom = data.tables.emplace_back(
-            Table{"Headroom", {{"result", "result", TableColumn::Is::text}}, {}});
-        for (char const* const title : headroom_titles)
-            headroom.columns.push_back({title, title, TableColumn::Is::text});
+        std::vector<char const*> titles{"result"};
+        titles.append_range(headroom_titles);
+        Table& headroom = data.tables.emplace_back(table_of_texts("Headroom", titles));
         for (HeadroomRow const& row : result.headroom) {
             TableRow& line = headroom.rows.emplace_back(TableRow{{headroom_mark(row)}});
             std::ranges::copy(headroom_cells(row), std::back_inserter(line.cells));

@@ -11,6 +11,7 @@
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/words/listed.h"
 #include "sim/trace/one_line.h"
+#include "tools/assess/common/result_output.h"
 #include "tools/assess/output/reasons.h"
 #include "tools/assess/output/sentences.h"
 #include "tools/cli/output/counted.h"
@@ -238,9 +239,9 @@ void add_origin_members(nlohmann::ordered_json& json, importer::Placement const&
     for (importer::Site const& site : placement.sites)
         sites.push_back({{"file", site.origin.file},
                          {"line", site.origin.line},
-                         {"spelling", site.spelling.empty() ? Ordered() : Ordered(site.spelling)},
+                         {"spelling", null_if_empty(site.spelling)},
                          {"missing", site.container.has_value()}});
-    json["obstacle"] = placement.obstacle.empty() ? Ordered() : Ordered(placement.obstacle);
+    json["obstacle"] = null_if_empty(placement.obstacle);
     json["location"] = placement.sites.empty()
                            ? Ordered()
                            : Ordered(importer::place_of(placement.sites.front().origin));
@@ -252,9 +253,7 @@ nlohmann::ordered_json assumptions_json(Output const& output)
     Ordered list = Ordered::array();
     for (auto const& [pointer, reason] : all_assumptions(output)) {
         std::string const value = output.literal_at(pointer);
-        list.push_back({{"pointer", pointer},
-                        {"value", value.empty() ? Ordered() : Ordered(value)},
-                        {"reason", reason}});
+        list.push_back({{"pointer", pointer}, {"value", null_if_empty(value)}, {"reason", reason}});
     }
     return list;
 }

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/assess/common/finding_folder.h"
 #include "tools/assess/output/confirmation.h"
 #include "tools/assess/patch/patch.h"
 #include "tools/assess/verdict/assessment.h"
@@ -38,9 +39,7 @@ struct Output {
     }
 };
 
-// "FOLDER/NAME-", which begins the path of every file that is saved for a scenario.
-std::string file_prefix(std::string const& folder, std::string const& scenario);
-void save_runs(Output& output, std::string const& folder);
+void save_runs(Output& output, FindingFolder& folder);
 void write_run_reports(Output const& output, std::vector<ReportFile> const& files,
                        std::string const& command);
 

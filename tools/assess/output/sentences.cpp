@@ -54,11 +54,6 @@ std::string races_text(Assessment const& result, std::size_t row)
                              found > 1 ? "the likeliest " : "", share_text(most));
 }
 
-std::string setting_text(SafeSetting const& setting)
-{
-    return setting.value.empty() ? setting.key : setting.key + "=" + setting.value;
-}
-
 std::string changes_text(Output const& output, std::vector<SafeSetting> const& changes)
 {
     std::vector<std::string> parts;
@@ -76,7 +71,7 @@ std::string changes_text(Output const& output, std::vector<SafeSetting> const& c
                                     !is_removed                            ? "change"
                                     : change.key.starts_with("processing") ? "shorten"
                                                                            : "remove",
-                                    setting_text(change), change.place,
+                                    change.text(), change.place,
                                     is_removed ? "" : " to " + change.replacement,
                                     !assumption.empty() ? assumption
                                     : location.empty()  ? change.pointer
@@ -272,7 +267,7 @@ std::string finding_details(Output const& output, Finding const& finding)
     if (output.result.fails(finding) && !accept_value(harm).empty())
         text += fmt::format("  to accept it: --accept {}\n", shell_word(accept_value(harm)));
     if (std::string const file = output.file_of(finding.example); !file.empty())
-        text += fmt::format("  repeat: odradek run {}{}\n", shell_word(file), output.run_options);
+        text += "  repeat: " + repeat_command(file, output.run_options) + "\n";
     return text;
 }
 
@@ -332,7 +327,7 @@ std::vector<std::string> scope_notes(Assessment const& result)
         notes.push_back(result.plan.reduction);
     std::vector<std::string> unusual;
     for (SafeSetting const& setting : result.unusual)
-        unusual.push_back(setting_text(setting) + " of " + setting.place);
+        unusual.push_back(setting.text() + " of " + setting.place);
     if (!unusual.empty())
         notes.push_back(
             fmt::format("Unlike the usual safe settings: {}.", fmt::join(unusual, ", ")));

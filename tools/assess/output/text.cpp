@@ -139,9 +139,7 @@ std::string repeat_line(Output const& output)
         if (!example && row.failure->severity == Severity::single)
             example = row.cells[delay_column].example;
     std::string const file = output.file_of(example);
-    return file.empty() ? ""
-                        : fmt::format("Repeat a cell: odradek run {}{}\n", shell_word(file),
-                                      output.run_options);
+    return file.empty() ? "" : "Repeat a cell: " + repeat_command(file, output.run_options) + "\n";
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 #include "model/base/words/listed.h"
 #include "model/scenario/extensions.h"
 #include "sim/wide.h"
+#include "tools/assess/common/scenario_edits.h"
 #include "tools/assess/explore/space/baseline.h"
 #include "tools/assess/explore/space/features.h"
 #include "tools/assess/explore/space/reduction.h"
@@ -69,13 +70,7 @@ void add_missing_producers(Setup& setup, std::set<std::string> const& topics)
                             kafka::words::listed(producer.topics, max_listed_names));
     producer.rate = writable_rate({std::ssize(producer.topics), longest_send_interval});
     producer.key = {kafka::KeySpec::Gen::uniform, 1000};
-    std::vector<kafka::Workload>& workloads = setup.scenario.workloads;
-    kafka::Workload workload{
-        .name = "default-producer", .start = setup.start - 12_s, .is = std::move(producer)};
-    while (std::ranges::count(workloads, workload.name, &kafka::Workload::name) != 0)
-        workload.name += "-2";
-    workloads.push_back(std::move(workload));
-    std::ranges::sort(workloads, {}, &kafka::Workload::name);
+    add_assumed_producer(setup.scenario, std::move(producer), setup.start - 12_s);
 }
 
 // Kafka checks retention every five minutes, which could be during any fault, but rarely in a run.

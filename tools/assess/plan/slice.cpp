@@ -7,8 +7,7 @@
 
 #include "model/scenario/conditions/needs.h"
 #include "model/scenario/extensions.h"
-#include "model/scenario/named_subject.h"
-#include "model/scenario/properties/condition_parts.h"
+#include "tools/assess/common/scenario_edits.h"
 #include "tools/assess/explore/space/features.h"
 #include "tools/assess/explore/space/reduction.h"
 #include "tools/assess/plan/setup.h"
@@ -104,34 +103,11 @@ void remove_references(TopicNames const& kept, kafka::Scenario& scenario)
         return !name.empty() && name != "*" && !explore::is_kafka_topic(name) &&
                !names[kind].contains(name);
     };
-    kafka::Expect& expect = scenario.expect;
-    for (auto* const entries : {&expect.allow, &expect.allow_causes})
-        std::erase_if(*entries, [&](kafka::Allow const& allow) {
-            return is_removed("topic", allow.topic) || kafka::names_unknown_client(allow, scenario);
-        });
-    std::erase_if(expect.metrics, [&](kafka::MetricBound const& bound) {
-        return is_removed("workload", bound.workload) ||
-               std::ranges::any_of(bound.labels, [&](auto const& label) {
-                   return is_removed(label.first, label.second);
-               });
-    });
-    kafka::remove_properties(expect, [&](kafka::Sometimes const& property) {
-        return std::ranges::any_of(
-            kafka::condition_labels(kafka::whole_condition(property)),
-            [&](auto const& label) { return is_removed(label.first, label.second); });
-    });
-    expect.allow.push_back(
-        {.violation = "nothing-checked", .because = "the other topics and clients were removed"});
+    remove_dangling_references(
+        scenario, [&](std::string const& topic) { return kept.contains(topic); }, is_removed);
+    allow_idle_checks(scenario);
     std::erase_if(scenario.groups,
                   [&](auto const& group) { return is_removed("group", group.first); });
-    for (kafka::LinkRule& link : scenario.network.links)
-        for (kafka::Selector* const side : {&link.from, &link.to})
-            std::erase_if(side->terms, [&](kafka::SelectorTerm const& term) {
-                return term.kind == kafka::SelectorKind::client &&
-                       is_removed("workload", term.name);
-            });
-    std::erase_if(scenario.network.links,
-                  [](kafka::LinkRule const& link) { return link.from.empty() || link.to.empty(); });
 }
 
 }  // namespace

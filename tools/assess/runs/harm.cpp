@@ -87,7 +87,9 @@ std::string measured_text(Harm const& harm)
     }
 }
 
-Harm generalized(kafka::Finding const& finding)
+}  // namespace
+
+Harm harm_of(kafka::Finding const& finding)
 {
     Harm harm(finding.kind, finding.source, finding.name, finding.what);
     harm.partition = finding.partition;
@@ -115,8 +117,6 @@ Harm generalized(kafka::Finding const& finding)
     harm.name = key_of(harm, kafka::Across::reruns).name;
     return harm;
 }
-
-}  // namespace
 
 bool is_about_availability(kafka::Finding const& finding)
 {
@@ -146,15 +146,19 @@ bool counts_in_row(kafka::Finding const& finding, Demands const& demands)
                                                  : !finding.is_harmless());
 }
 
+bool occurs_without_faults(kafka::Finding const& finding, kafka::RunResult const& control,
+                           Demands const& demands)
+{
+    return std::ranges::any_of(control.findings, [&](kafka::Finding const& other) {
+        return counts_in_row(other, demands) && is_same(other, finding);
+    });
+}
+
 void excuse_by_faults(kafka::Findings& findings, kafka::RunResult const& control,
                       Demands const& demands)
 {
     std::erase_if(findings, [&](kafka::Finding const& finding) {
-        return is_about_availability(finding) &&
-               std::ranges::none_of(control.findings, [&](kafka::Finding const& other) {
-                   return other.is_measured() && counts_in_row(other, demands) &&
-                          is_same(other, finding);
-               });
+        return is_about_availability(finding) && !occurs_without_faults(finding, control, demands);
     });
 }
 
@@ -166,7 +170,7 @@ kafka::Findings distinct_harms(kafka::Findings const& counted)
             finding.cause.clear();
             finding.attribution.reset();
         }
-        harms.push_back(generalized(finding));
+        harms.push_back(harm_of(finding));
     }
     std::ranges::stable_sort(harms, {}, &Harm::kind);
     kafka::Findings kept;
@@ -175,13 +179,6 @@ kafka::Findings distinct_harms(kafka::Findings const& counted)
                                  [&](Harm const& worse) { return follows_from(harm, worse); }))
             kept.push_back(harm);
     return kept;
-}
-
-Harm violation_harm(std::string const& invariant, std::string const& partition)
-{
-    kafka::Finding finding(kafka::kind_of_failure(invariant), Source::violation, invariant, "");
-    finding.partition = partition;
-    return generalized(finding);
 }
 
 std::string harm_name(Harm const& harm)

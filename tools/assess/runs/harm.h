@@ -28,12 +28,15 @@ bool counts_in_row(kafka::Finding const& finding, Demands const& demands);
 bool is_about_availability(kafka::Finding const& finding);
 // A bound or a property of the scenario.
 bool is_own_limit(kafka::Finding const& finding);
+// Whether it also counts in `control`, the same run without faults.
+bool occurs_without_faults(kafka::Finding const& finding, kafka::RunResult const& control,
+                           Demands const& demands);
 void excuse_by_faults(kafka::Findings& findings, kafka::RunResult const& control,
                       Demands const& demands);
 
+Harm harm_of(kafka::Finding const& finding);
 // One harm for each cause of each finding, without those that follow from a worse one.
 kafka::Findings distinct_harms(kafka::Findings const& counted);
-Harm violation_harm(std::string const& invariant, std::string const& partition);
 
 // The `harm` of the JSON and of --accept. It merges the kinds of most violations.
 std::string harm_name(Harm const& harm);

@@ -218,9 +218,7 @@ Sample run_sample(Plan const& plan, RunKey const& key, Setup const& setup, Watch
     if (severity == Severity::own) {
         for (kafka::Finding const& finding : counted)
             if (finding.is_measured() &&
-                (!is_disturbed || std::ranges::any_of(control->findings, [&](auto const& other) {
-                    return counts_in_row(other, demands) && is_same(other, finding);
-                })))
+                (!is_disturbed || occurs_without_faults(finding, *control, demands)))
                 sample.harms_without_faults.push_back(finding);
         sample.harms_without_faults = distinct_harms(sample.harms_without_faults);
         std::ranges::copy_if(run.result.findings, std::back_inserter(sample.unreached),

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "model/scenario/reader.h"
+#include "tools/assess/common/scenario_edits.h"
 #include "tools/assess/plan/slice.h"
 
 namespace odradek::cli::assess {
@@ -20,9 +20,7 @@ Trials::Trials(kafka::Scenario file, Plan const& plan, Workers& workers)
     : file_(without_empty_quotas(std::move(file))),
       plan_(plan),
       workers_(workers),
-      is_valid_(
-          !kafka::read_scenario(kafka::resolved_json(file_), file_.name, {.lenient_config = true})
-               .has_errors())
+      is_valid_(is_valid_scenario(file_))
 {
 }
 
@@ -72,8 +70,7 @@ void Trials::run(std::vector<RunKey> keys)
             tick();
         },
         tick);
-    if (runner.must_stop())
-        throw Stopped{};
+    throw_if_stopped(runner);
 }
 
 Sample const& Trials::sample(RunKey const& key)

@@ -6,14 +6,11 @@
 #include <string>
 #include <vector>
 
+#include "tools/assess/common/time_budget.h"
 #include "tools/assess/plan/scaling.h"
 #include "tools/assess/runs/sample.h"
-#include "tools/cli/runner/runs/campaign_runner.h"
 
 namespace odradek::cli::assess {
-
-// Thrown after Ctrl-C, and at the end of the time budget.
-struct Stopped {};
 
 // Shared by all runs of an assessment.
 struct Workers {

@@ -218,13 +218,11 @@ Assessment run_assessment(kafka::Scenario file, AssessOptions options, Workers& 
 {
     options.doubts = std::exchange(file.doubts, {});
     Assessment result{std::move(file), std::move(options)};
-    try {
+    result.is_stopped = !within_budget([&] {
         assess_file(result, workers);
         if (result.fixed)
             verify_remedies(result, workers);
-    } catch (Stopped const&) {
-        result.is_stopped = true;
-    }
+    });
     if (result.fixed && !result.options.doubts.empty()) {  // Its saved file must not pass either.
         auto fixed = std::make_shared<kafka::Scenario>(*result.fixed);
         fixed->doubts = result.options.doubts;

@@ -13,8 +13,6 @@ constexpr unsigned runs_for_absence = 100;
 
 enum class Match : std::uint8_t { as_often, ever };  // When the control shares a harm.
 
-bool is_rare(Recurrence const& found) { return found.runs >= 200 && found.hits * 100 < found.runs; }
-
 bool is_clearly_more(Recurrence const& found, Recurrence const& control)
 {
     return control.runs != 0 &&
@@ -26,7 +24,7 @@ Status compare_race(Counts const& counts, Control control, Match match, Decision
     constexpr unsigned max_runs = 1600;
     for (unsigned runs = decision.recurrence.runs; runs != 0 && runs <= max_runs; runs *= 2) {
         Recurrence const own = decision.recurrence = counts.recurrence({}, runs);
-        if (is_rare(own))
+        if (own.is_rare())
             return Status::rare;
         Recurrence const other = counts.recurrence(control, runs);
         decision.comparison = {own, other};
@@ -59,7 +57,7 @@ Status compare_rows(Evidence const& evidence, Counts const& counts, Control cont
             return Status::undecided;
         bool const is_last = count >= evidence.max_runs;
         Recurrence const own = counts.recurrence({}, count);
-        if (is_rare(own)) {
+        if (own.is_rare()) {
             decision.recurrence = own;
             return Status::rare;
         }
@@ -125,7 +123,7 @@ bool fails_by_itself(Evidence const& evidence)
         return false;
     if (evidence.is_unexplained)
         return !evidence.is_inconclusive;
-    return evidence.is_inexcusable && !(evidence.is_race && is_rare(evidence.recurrence));
+    return evidence.is_inexcusable && !(evidence.is_race && evidence.recurrence.is_rare());
 }
 
 Decision decide(Evidence const& evidence, Counts const& counts)
@@ -138,7 +136,7 @@ Decision decide(Evidence const& evidence, Counts const& counts)
         decision.status = Status::fails;
     else if (evidence.is_unexplained)
         decision.status = Status::undecided;
-    else if (evidence.is_race && is_rare(evidence.recurrence))
+    else if (evidence.is_race && evidence.recurrence.is_rare())
         decision.status = Status::rare;
     else if (evidence.is_beside_failure)
         decision.status = Status::deferred;

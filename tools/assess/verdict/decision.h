@@ -8,11 +8,9 @@
 #include <optional>
 #include <utility>
 
-#include "tools/assess/explore/recurrence.h"
+#include "tools/assess/common/recurrence.h"
 
 namespace odradek::cli::assess {
-
-using explore::Recurrence;
 
 enum class Status : std::uint8_t {
     fails,

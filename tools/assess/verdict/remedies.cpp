@@ -1,6 +1,7 @@
 #include "tools/assess/verdict/remedies.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include <fmt/format.h>
@@ -105,29 +106,28 @@ private:
 
     // Tries the settings that the harm names, and then ever more intrusive changes.
     ChangeSet smallest_cure(Harm const& harm, ChangeSet const& excluded, SafeSetting::Tier last,
-                            Round::Experiment::Test const& cures)
+                            CureCheck const& cures)
     {
-        auto const is_named = [&](std::size_t i) {
-            return kafka::lists_name(harm.settings, round_.settings()[i].key);
+        constexpr int only_named = -1;
+        auto const is_other = [&](std::size_t i) {
+            return !kafka::lists_name(harm.settings, round_.settings()[i].key);
         };
-        for (int tier = -1; tier <= static_cast<int>(last); ++tier) {
-            ChangeSet candidates =
-                without(round_.harmless_changes(tier < 0 ? SafeSetting::Tier::revert
-                                                         : static_cast<SafeSetting::Tier>(tier)),
-                        excluded);
-            if (tier < 0)
-                std::erase_if(candidates, std::not_fn(is_named));
+        auto const candidates_of = [&](int tier) {
+            ChangeSet candidates = without(
+                round_.harmless_changes(tier == only_named ? SafeSetting::Tier::revert
+                                                           : static_cast<SafeSetting::Tier>(tier)),
+                excluded);
+            if (tier == only_named)
+                std::erase_if(candidates, is_other);
             std::ranges::reverse(candidates);
-            std::stable_partition(candidates.begin(), candidates.end(), std::not_fn(is_named));
-            if (ChangeSet cure = Round::Experiment::smallest_cure(candidates, cures);
-                !cure.empty()) {
-                // A change that only another one needed can go once that one has gone.
-                cure = Round::Experiment::smallest_cure(cure, cures);
-                std::ranges::sort(cure);
-                return cure;
-            }
-        }
-        return {};
+            std::ranges::stable_partition(candidates, is_other);
+            return candidates;
+        };
+        ChangeSet cure = first_cure(std::views::iota(only_named, static_cast<int>(last) + 1) |
+                                        std::views::transform(candidates_of),
+                                    cures);
+        std::ranges::sort(cure);
+        return cure;
     }
 
     void add_remedy(Finding& finding, CureTest const& test)
@@ -143,10 +143,11 @@ private:
         if (finding.exhausted.empty())
             cure = smallest_cure(finding.harm, earlier, SafeSetting::Tier::application, cures);
         // An overload gets no other remedy: one that saves bytes could cost durability.
-        for (std::int64_t const factor : hardware_factors)
-            if (cure.empty())
-                cure = Round::Experiment::smallest_cure(
-                    without(round_.larger_hardware(finding.exhausted, factor), earlier), cures);
+        auto const larger = [&](std::int64_t factor) {
+            return without(round_.larger_hardware(finding.exhausted, factor), earlier);
+        };
+        if (cure.empty())
+            cure = first_cure(hardware_factors | std::views::transform(larger), cures);
         if (cure.empty())
             return;
         ChangeSet const all = joined(earlier, cure);

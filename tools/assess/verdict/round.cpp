@@ -40,11 +40,9 @@ std::vector<SafeSetting> merge_repeated(std::vector<SafeSetting> const& all, boo
         if (equal.size() <= (is_reduced ? 1 : max_separate) ||
             setting.pointer.starts_with("/cluster/"))
             continue;
+        merged.back() = explore::merge_settings(equal);
         merged.back().place += fmt::format(" and {} more", equal.size() - 1);
-        merged.back().apply = [parts = std::exchange(equal, {})](kafka::Scenario& scenario) {
-            for (SafeSetting const& part : parts)
-                part.apply(scenario);
-        };
+        equal.clear();
     }
     return merged;
 }
@@ -94,14 +92,6 @@ void add_to_cells(Row& row, Sample const& sample)
     ++row.runs;
 }
 
-Harm harm_of_race(explore::Race const& race)
-{
-    Harm harm = violation_harm(race.invariant, race.cause ? race.cause->partition : "");
-    if (race.cause)
-        kafka::explain::set_cause(harm, race.cause->cause);
-    return harm;
-}
-
 explore::Races find_races_of(Assessment const& result, Workers const& workers)
 {
     kafka::Scenario seeded = result.file;
@@ -109,7 +99,7 @@ explore::Races find_races_of(Assessment const& result, Workers const& workers)
     explore::Races races = explore::find_races(seeded, workers.runner);
     // The search keeps one race of each cause, so an accepted topic could hide the other topics.
     for (std::size_t searched = 0; searched < races.found.size(); ++searched) {
-        Harm const harm = harm_of_race(races.found[searched]);
+        Harm const harm = harm_of(races.found[searched].violation);
         if (harm.subject_name().empty() ||
             !result.options.accepted.contains(harm.cause + ":" + harm.subject_name()))
             continue;
@@ -225,8 +215,6 @@ Recurrence Round::race_recurrence(Finding const& race, ChangeSet const& changes,
     if (changes.empty() && runs == race.recurrence.runs)
         return race.recurrence;
     Recurrence const found = race.recurrence_in(trials(changes).file(), runs);
-    if (workers_.runner->must_stop())
-        throw Stopped{};
     workers_.runs += found.runs;
     return found;
 }
@@ -470,8 +458,7 @@ void Round::search_races()
     workers_.phase = row.failure->title;
     std::uint64_t const earlier_errors = workers_.runner->internal_error_count();
     explore::Races races = find_races_of(result_, workers_);
-    if (workers_.runner->must_stop())
-        throw Stopped{};
+    throw_if_stopped(*workers_.runner);
     workers_.runs += races.runs;
     row.runs = races.runs;
     row.gap = races.gaps.empty() ? "" : races.gaps.front();
@@ -479,7 +466,7 @@ void Round::search_races()
         row.gap = internal_error_gap;
     result_.race_reduction = races.reduction;
     for (explore::Race& race : races.found) {
-        Harm const harm = harm_of_race(race);
+        Harm const harm = harm_of(race.violation);
         // An ordinary failure has shown it, so it is no race.
         if (std::ranges::any_of(result_.findings, [&](Finding const& known) {
                 return !harm.cause.empty() && known.harm.cause == harm.cause &&

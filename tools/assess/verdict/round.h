@@ -6,12 +6,11 @@
 #include <optional>
 #include <vector>
 
+#include "tools/assess/common/remedy_search.h"
 #include "tools/assess/runs/reference_runs.h"
 #include "tools/assess/verdict/assessment.h"
 
 namespace odradek::cli::assess {
-
-using kafka::explain::ChangeSet;
 
 // The control has the last one, and a remedy the first that suffices.
 inline constexpr std::array<std::int64_t, 3> hardware_factors{2, 4, 16};

@@ -1,5 +1,6 @@
 // Compares the outages, failed sends, delays and repeats of a row with the control.
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <map>
 #include <utility>
@@ -75,14 +76,13 @@ void Round::name_settings(Finding& finding)
                    (trials(changes).is_valid() && recurrence(finding, changes, {key}).hits == 0);
         });
     };
-    ChangeSet cure = Experiment::smallest_cure(last_named_, cures);
-    if (cure.empty())
-        cure = Experiment::smallest_cure(harmless_changes(SafeSetting::Tier::revert), cures);
+    ChangeSet cure =
+        first_cure(std::array{last_named_, harmless_changes(SafeSetting::Tier::revert)}, cures);
     std::vector<std::string> names;
     for (std::size_t const index : cure) {
         SafeSetting const& setting = finding.settings.emplace_back(settings_[index]);
         finding.harm.settings += (names.empty() ? "" : " ") + setting.key;
-        names.push_back(setting.value.empty() ? setting.key : setting.key + "=" + setting.value);
+        names.push_back(setting.text());
     }
     if (!names.empty())
         finding.harm.what += fmt::format(" ({})", kafka::words::listed(names, max_listed));

@@ -48,8 +48,6 @@ Counts Round::reference_counts(Finding& finding)
         if (finding.recurrence_in) {
             Recurrence const found = finding.recurrence_in(*result_.options.changed_reference(),
                                                            static_cast<unsigned>(runs));
-            if (workers_.runner->must_stop())
-                throw Stopped{};
             workers_.runs += found.runs;
             return found;
         }

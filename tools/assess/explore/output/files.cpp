@@ -1,5 +1,4 @@
 // The scenario files and the HTML report of the findings.
-#include <filesystem>
 #include <map>
 #include <memory>
 #include <utility>
@@ -7,51 +6,43 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "model/scenario/concise.h"
-#include "model/scenario/reader.h"
+#include "tools/assess/common/result_output.h"
 #include "tools/assess/explore/output/formats.h"
 #include "tools/assess/explore/output/text.h"
-#include "tools/cli/host/whole_file.h"
 #include "tools/cli/report/written_reports.h"
 
 namespace odradek::cli::explore {
 
 namespace {
 
-std::string finding_file_text(kafka::Scenario const& scenario, Finding const& finding)
+// One for each step of a scenario with the finding's faults.
+std::vector<std::string> step_notes(kafka::Scenario const& scenario, Finding const& finding)
 {
-    // concise_json() takes quadratic time.
-    constexpr std::size_t max_concise_bytes = 30'000;
-    if (std::string text = kafka::resolved_json(scenario); text.size() > max_concise_bytes)
-        return text;
     if (!finding.is_searched())
-        return kafka::concise_json(scenario);
+        return {};
     std::vector<std::string> notes;
     for (Fault const& fault : finding.faults)
         notes.push_back(fault_text(fault));
     notes.resize(scenario.timeline.size(), "tells --real which data the power loss discards");
-    return kafka::concise_json(scenario, notes);
+    return notes;
 }
 
 }  // namespace
 
-void save_findings(Exploration& all, std::string const& folder)
+void save_findings(Exploration& all, FindingFolder& folder)
 {
-    constexpr std::size_t max_name_length = 200;
     std::map<Category, int> numbers;
     for (Finding& finding : all.findings) {
         Category const category = category_of(finding.symptom);
         int const number = ++numbers[category];
         auto const save = [&](kafka::Scenario scenario, char const* suffix, std::string note) {
-            scenario.name = fmt::format("{}-{}-{}{}", scenario.name.substr(0, max_name_length),
-                                        name_of(category).key, number, suffix);
+            using enum FindingFolder::Form;
             scenario.description = fmt::format("{}, {}.", finding_title(finding), note);
-            std::filesystem::create_directories(folder);
             // The concise form takes time to find.
-            return write_output(std::filesystem::path{folder} / (scenario.name + ".json"),
-                                all.context.runner->must_stop()
-                                    ? kafka::resolved_json(scenario)
-                                    : finding_file_text(scenario, finding));
+            return folder.save(scenario,
+                               fmt::format("{}-{}{}", name_of(category).key, number, suffix),
+                               all.context.runner->must_stop() ? resolved : concise,
+                               step_notes(scenario, finding));
         };
         if (finding.confirmed)
             finding.file = save(finding.full.scenario, "", "found by odradek explore");
@@ -76,14 +67,8 @@ void write_finding_reports(Exploration const& all, std::vector<ReportFile> const
     for (CategoryName const& name : categories)
         data.summary.push_back(
             fmt::format("{}: {}.", name.title, category_summary(all, name.category)));
-    auto const text_table = [](char const* title, std::vector<char const*> const& columns) {
-        Table table{title, {}, {}};
-        for (char const* const column : columns)
-            table.columns.push_back({column, column, TableColumn::Is::text});
-        return table;
-    };
-    Table findings =
-        text_table("Findings", {"finding", "faults", "prevented by", "result", "cause", "recurs"});
+    Table findings = table_of_texts(
+        "Findings", {"finding", "faults", "prevented by", "result", "cause", "recurs"});
     std::vector<report::RunToRecord> runs;
     for (Finding const& finding : all.findings) {
         std::vector<std::string> faults;
@@ -104,7 +89,7 @@ void write_finding_reports(Exploration const& all, std::vector<ReportFile> const
     }
     if (!findings.rows.empty())
         data.tables.push_back(std::move(findings));
-    Table& coverage = data.tables.emplace_back(text_table("Coverage", {"status", "scope"}));
+    Table& coverage = data.tables.emplace_back(table_of_texts("Coverage", {"status", "scope"}));
     for (auto const& [status, items] : {std::pair{"gap", all.gaps},
                                         {"accepted", accepted_lines(all)},
                                         {"covered", covered(all)},

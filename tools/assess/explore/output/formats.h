@@ -4,13 +4,14 @@
 #include <string>
 #include <vector>
 
+#include "tools/assess/common/finding_folder.h"
 #include "tools/assess/explore/search/exploration.h"
 #include "tools/cli/runner/options/report_files.h"
 
 namespace odradek::cli::explore {
 
 // Writes the scenarios of all findings, and records their paths.
-void save_findings(Exploration& all, std::string const& folder);
+void save_findings(Exploration& all, FindingFolder& folder);
 
 // Schema "odradek/explore/1". `with_cost` adds the search's total numbers of runs and events.
 std::string exploration_json(Exploration const& all, bool with_cost);

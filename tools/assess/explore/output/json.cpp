@@ -1,6 +1,7 @@
 // The JSON result; tools/manual/reference/explore.md describes its fields.
 #include <nlohmann/json.hpp>
 
+#include "tools/assess/common/result_output.h"
 #include "tools/assess/explore/output/formats.h"
 #include "tools/assess/explore/output/text.h"
 #include "tools/cli/output/json_text.h"
@@ -28,9 +29,6 @@ ordered_json explored_fault_json(Fault const& fault, FaultSpace const& space)
 
 ordered_json explored_finding_json(Finding const& finding, Exploration const& all)
 {
-    auto const path = [](std::string const& file) {
-        return file.empty() ? ordered_json{} : ordered_json(file);
-    };
     ordered_json json{{"category", name_of(category_of(finding.symptom)).key},
                       {"fails", fails_search(finding.symptom)},
                       {"confirmed", finding.confirmed},
@@ -41,20 +39,20 @@ ordered_json explored_finding_json(Finding const& finding, Exploration const& al
                       {"topics", all.topics_of(finding)},
                       {"partitions", all.partitions_of(finding)},
                       {"classes", finding.classes},
-                      {"file", path(finding.file)},
-                      {"reducedFile", path(finding.reduced_file)},
+                      {"file", null_if_empty(finding.file)},
+                      {"reducedFile", null_if_empty(finding.reduced_file)},
                       {"remediesTried", finding.remedies_tried},
                       {"remedy", nullptr}};
     for (Fault const& fault : finding.confirmed ? finding.faults : finding.reduced_faults)
         json["faults"].push_back(explored_fault_json(fault, all.context.space));
-    if (auto const [hits, runs] = finding.recurrence; runs != 0)
-        json["recurrence"] = {{"hits", hits}, {"runs", runs}};
+    if (finding.recurrence.runs != 0)
+        json["recurrence"] = recurrence_json(finding.recurrence);
     if (finding.symptom.attribution)
         json["cause"] = cause_json(*finding.symptom.attribution);
     constexpr std::array others{"not-searched", "none-found", "found"};
     if (auto const& remedy = finding.remedy)
         json["remedy"] = {{"change", remedy->change},
-                          {"file", path(remedy->file)},
+                          {"file", null_if_empty(remedy->file)},
                           {"operations", remedy->operations},
                           {"remainingFailures", remedy->remaining},
                           {"otherCombinations", others[static_cast<std::size_t>(remedy->others)]}};
@@ -69,9 +67,7 @@ std::string exploration_json(Exploration const& all, bool with_cost)
     ordered_json json{{"schema", "odradek/explore/1"},
                       {"scenario", all.baseline.scenario.name},
                       {"seed", std::to_string(*all.baseline.scenario.run.seed)},
-                      {"verdict", code == ExitCode::held       ? "held"
-                                  : code == ExitCode::violated ? "violated"
-                                                               : "inconclusive"},
+                      {"verdict", json_verdict(code)},
                       {"exitCode", static_cast<int>(code)},
                       {"maxFaults", all.context.max_faults},
                       {"faultsCovered", all.faults_covered()},

@@ -8,10 +8,10 @@
 
 #include "model/scenario/extensions.h"
 #include "sim/trace/one_line.h"
+#include "tools/assess/common/finding_folder.h"
 #include "tools/assess/explore/space/features.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/paragraph.h"
-#include "tools/cli/output/values.h"
 #include "tools/cli/runner/results/cause_summary.h"
 #include "tools/cli/runner/results/violation_causes.h"
 
@@ -214,9 +214,7 @@ std::string remedy_sentence(Finding const& finding)
 std::string finding_text(Exploration const& all, Finding const& finding)
 {
     auto const command = [&](char const* lead, std::string const& file) {
-        return file.empty()
-                   ? ""
-                   : fmt::format("{}odradek run {}{}\n", lead, shell_word(file), all.run_options);
+        return file.empty() ? "" : lead + repeat_command(file, all.run_options) + "\n";
     };
     std::string text;
     std::size_t number = 0;
@@ -246,8 +244,8 @@ std::string finding_text(Exploration const& all, Finding const& finding)
     auto const on_real_kafka = [&](std::string const& file, kafka::Scenario const& scenario) {
         return file.empty() || !fails_search(finding.symptom)
                    ? ""
-                   : real_kafka_line("  on Kafka: ",
-                                     "odradek run " + shell_word(file) + all.run_options, scenario);
+                   : real_kafka_line("  on Kafka: ", repeat_command(file, all.run_options),
+                                     scenario);
     };
     if (!finding.is_searched())
         return text + command("  repeat:   ", finding.file) +

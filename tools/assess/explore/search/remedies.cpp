@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "tools/assess/common/remedy_search.h"
+#include "tools/assess/common/scenario_edits.h"
 #include "tools/assess/explore/search/internal_topics.h"
 #include "tools/assess/explore/search/remedy_candidates.h"
 #include "tools/assess/explore/space/adaptation.h"
@@ -114,7 +116,6 @@ public:
     }
 
 private:
-    using ChangeSet = kafka::explain::ChangeSet;
     using Experiment = kafka::explain::Experiment<std::optional<Remedy>>;  // Empty: no cure.
     static constexpr int on_full_scenario = -1;  // The other variations are indices of examples_.
 
@@ -161,19 +162,15 @@ private:
     // Tier by tier: each change alone, and then all changes so far.
     ChangeSet find_cure()
     {
-        ChangeSet tried;
+        std::vector<ChangeSet> sets;
+        ChangeSet so_far;
         for (std::size_t const i : experiment_.all_changes()) {
-            if (cures({i}))
-                return {i};
-            tried.insert(tried.begin(), i);
-            if (i + 1 < candidates_.size() && candidates_[i + 1].tier == candidates_[i].tier)
-                continue;
-            ChangeSet cure = Experiment::smallest_cure(
-                tried, [&](ChangeSet const& some) { return cures(some); });
-            if (!cure.empty())
-                return cure;
+            sets.push_back({i});
+            so_far.insert(so_far.begin(), i);
+            if (i + 1 == candidates_.size() || candidates_[i + 1].tier != candidates_[i].tier)
+                sets.push_back(so_far);
         }
-        return {};
+        return first_cure(sets, [&](ChangeSet const& changes) { return cures(changes); });
     }
 
     Remedy describe(ChangeSet const& cure)

@@ -70,14 +70,12 @@ void move_to_topics(SafeSetting& setting, std::set<std::string> const& topics)
 // `placement` keeps the leaders where the faults hit them when replicas are added or moved.
 SafeSetting merge_places(std::vector<SafeSetting> const& places, Placement const& placement)
 {
-    SafeSetting merged = places.front();
-    bool const moves_replicas = kafka::lists_name("replicationFactor assignment", merged.key);
-    merged.apply = [places,
-                    pinned = moves_replicas ? placement : Placement{}](kafka::Scenario& in) {
-        pin_replicas(in, pinned);
-        for (SafeSetting const& setting : places)
-            setting.apply(in);
-    };
+    SafeSetting merged = merge_settings(places);
+    if (kafka::lists_name("replicationFactor assignment", merged.key))
+        merged.apply = [apply = merged.apply, placement](kafka::Scenario& in) {
+            pin_replicas(in, placement);
+            apply(in);
+        };
     return merged;
 }
 

@@ -4,20 +4,13 @@
 #include <optional>
 #include <utility>
 
-#include "model/scenario/reader.h"
+#include "tools/assess/common/scenario_edits.h"
 
 namespace odradek::cli::explore {
 
 using namespace sim::literals;
 
 namespace {
-
-kafka::ReadResult read_back(kafka::Scenario const& scenario)
-{
-    kafka::ReadOptions options;
-    options.lenient_config = true;
-    return kafka::read_scenario(kafka::resolved_json(scenario), "generated scenario", options);
-}
 
 // Finds the moments of faults in a run of `base`, and adds each fault to that run.
 class FaultTimer {
@@ -97,15 +90,10 @@ Faults retime(Faults const& faults, Subject const& subject, Context const& conte
     return FaultTimer{subject, open_ended(subject), context}.retime(faults);
 }
 
-bool is_valid_scenario(kafka::Scenario const& scenario)
-{
-    return !read_back(scenario).has_errors();
-}
-
 Reproduction reproduce(Subject const& subject, kafka::Scenario const& scenario,
                        Context const& context)
 {
-    kafka::ReadResult const read = read_back(scenario);
+    kafka::ReadResult const read = read_as_saved(scenario);
     if (!read.has_errors())
         return {read.variants.front(), Trial{subject, read.variants.front(), context}.finish()};
     Reproduction invalid{scenario, {}};
@@ -128,7 +116,7 @@ static std::optional<Reproduction> reproduce_in_one_run(Faults& faults, sim::Dur
     if (std::ranges::any_of(faults, waits))
         for (Fault& fault : expected)
             fault.at = fault.at + std::max(shift, 0_s) + margin;
-    kafka::ReadResult read = read_back(with_faults(subject.scenario, expected, context.space));
+    kafka::ReadResult read = read_as_saved(with_faults(subject.scenario, expected, context.space));
     if (read.has_errors())
         return {};
     FaultTimer timer{subject, std::move(read.variants.front()), context};

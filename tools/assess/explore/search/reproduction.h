@@ -9,8 +9,6 @@ namespace odradek::cli::explore {
 // `subject`. A fault whose moment does not occur there keeps its distance from the previous one.
 Faults retime(Faults const& faults, Subject const& subject, Context const& context);
 
-bool is_valid_scenario(kafka::Scenario const& scenario);
-
 struct Reproduction {
     kafka::Scenario scenario;
     RunRecord run;

@@ -58,7 +58,7 @@ Recurrence measure_recurrence(kafka::Finding const& symptom, Faults const& fault
                               Context const& context, std::optional<unsigned> runs)
 {
     constexpr unsigned batch = 20;
-    unsigned const max_runs = runs.value_or(fails_search(symptom) ? 200 : batch);
+    unsigned const max_runs = runs.value_or(fails_search(symptom) ? runs_for_rarity : batch);
     constexpr unsigned enough_hits = 4;  // Twice the rate of 1 in 100, even with all runs.
     // These symptoms show early, but a client that they leave stuck would prolong every run.
     if (kafka::Run& run = reduced.scenario.run; category_of(symptom) < Category::invariant)

@@ -4,11 +4,12 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "tools/assess/explore/races.h"
+#include "tools/assess/common/recurrence.h"
 #include "tools/assess/explore/search/trial.h"
 
 namespace odradek::cli::explore {

@@ -19,16 +19,6 @@ using namespace sim::literals;
 
 static thread_local std::uint64_t events_of_thread = 0;
 
-bool within_budget(std::function<void()> const& work)
-{
-    try {
-        work();
-        return true;
-    } catch (SearchStopped const&) {
-        return false;
-    }
-}
-
 EventCounter::EventCounter() : start_(events_of_thread) {}
 
 std::uint64_t EventCounter::events() const { return events_of_thread - start_; }
@@ -74,12 +64,6 @@ PhaseProgress Context::begin_phase(std::string phase) const
     if (!quiet)
         runner->progress.clear();
     return {!quiet, std::move(phase)};
-}
-
-void Context::check_budget() const
-{
-    if (runner->must_stop())
-        throw SearchStopped{};
 }
 
 std::function<bool()> Context::stop_condition() const

@@ -12,21 +12,16 @@
 #include <vector>
 
 #include "model/cluster/cluster.h"
+#include "tools/assess/common/time_budget.h"
 #include "tools/assess/explore/search/symptoms.h"
 #include "tools/assess/explore/space/timings.h"
 #include "tools/cli/output/phase_progress.h"
-#include "tools/cli/runner/runs/campaign_runner.h"
 
 namespace odradek::kafka::explain {
 class IncidentWatch;
 }
 
 namespace odradek::cli::explore {
-
-// Thrown by any run when the budget ends or the user interrupts.
-struct SearchStopped {};
-// False if that has ended the work.
-bool within_budget(std::function<void()> const& work);
 
 // The work of all phases and threads, including runs whose results were not needed.
 struct SearchCost {
@@ -67,7 +62,7 @@ struct Context {
     void count_events(std::uint64_t events) const;
     // For runs of the full scenario: finding a cause can take minutes, and reports no progress.
     PhaseProgress begin_phase(std::string phase) const;
-    void check_budget() const;
+    void check_budget() const { throw_if_stopped(*runner); }
     // For a search for causes, which calls it before each event.
     std::function<bool()> stop_condition() const;
     // A reduced scenario with faults, for a run that is not saved.

@@ -514,6 +514,16 @@ private:
 
 }  // namespace
 
+SafeSetting merge_settings(std::vector<SafeSetting> parts)
+{
+    SafeSetting merged = parts.front();
+    merged.apply = [all = std::move(parts)](Scenario& scenario) {
+        for (SafeSetting const& part : all)
+            part.apply(scenario);
+    };
+    return merged;
+}
+
 bool writes_transactions(kafka::Workload const& workload)
 {
     auto const* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is);

@@ -23,7 +23,12 @@ struct SafeSetting : kafka::explain::Change {
     Tier tier{Tier::usual};
     std::string price{};      // A cost that runs do not show: "needs more disk space".
     std::string operation{};  // Set if a running cluster needs more than a new value.
+
+    std::string text() const { return value.empty() ? key : key + "=" + value; }
 };
+
+// One change that makes all of the `parts`. It has the description of the first.
+SafeSetting merge_settings(std::vector<SafeSetting> parts);
 
 bool writes_transactions(kafka::Workload const& workload);
 

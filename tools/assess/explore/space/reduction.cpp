@@ -10,13 +10,13 @@
 
 #include "model/base/config/client_config.h"
 #include "model/base/config/server_config.h"
-#include "model/base/protocol/internal_topics.h"
 #include "model/base/text/name_pattern.h"
 #include "model/cluster/findings/balance.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/named_subject.h"
 #include "model/scenario/properties/condition_parts.h"
 #include "model/scenario/reader.h"
+#include "tools/assess/common/scenario_edits.h"
 #include "tools/assess/explore/space/features.h"
 
 namespace odradek::cli::explore {
@@ -142,39 +142,26 @@ bool can_affect_search(kafka::Scenario const& scenario, std::string const& topic
                                                      declared_config(scenario, topic), broker));
 }
 
-void remove_dangling_references(kafka::Scenario& scenario, std::string const& topic)
+// Only the topic's own label means the same for one partition, and for one client of each kind.
+void remove_references_to_rest(kafka::Scenario& scenario, std::string const& topic)
 {
-    auto const is_removed = [&](std::string const& workload) {
-        return !workload.empty() && workload != "*" &&
-               std::ranges::count(scenario.workloads, workload, &kafka::Workload::name) == 0;
-    };
-    for (auto* const entries : {&scenario.expect.allow, &scenario.expect.allow_causes})
-        std::erase_if(*entries, [&](kafka::Allow const& allow) {
-            return kafka::names_unknown_client(allow, scenario) ||
-                   (!allow.topic.empty() && !kafka::is_system_topic(allow.topic) &&
-                    std::ranges::count(scenario.topics, allow.topic, &kafka::Topic::name) == 0);
-        });
-    if (!scenario.expect.metrics.empty() || !scenario.expect.final_states.empty() ||
-        !scenario.expect.never.empty() || !scenario.expect.all_invariants)
-        scenario.expect.allow.push_back(
-            {"nothing-checked", {}, "", "the other topics and clients were removed"});
-    std::erase_if(scenario.expect.metrics, [&](kafka::MetricBound const& bound) {
-        return is_removed(bound.workload) ||
-               (!bound.labels.empty() && bound.labels != kafka::Labels{{"topic", topic}});
-    });
-    kafka::remove_properties(scenario.expect, [&](kafka::Sometimes const& property) {
-        return std::ranges::any_of(
-            kafka::condition_labels(kafka::whole_condition(property)),
-            [&](auto const& label) { return label.first != "topic" || label.second != topic; });
-    });
+    kafka::Expect const& expect = scenario.expect;
+    if (!expect.metrics.empty() || !expect.final_states.empty() || !expect.never.empty() ||
+        !expect.all_invariants)
+        allow_idle_checks(scenario);
     for (kafka::LinkRule& link : scenario.network.links)
         for (kafka::Selector* const side : {&link.from, &link.to})
-            std::erase_if(side->terms, [&](kafka::SelectorTerm const& term) {
-                return term.kind == kafka::SelectorKind::client &&
-                       (is_removed(term.name) || term.first.value_or(0) != 0);
+            std::erase_if(side->terms, [](kafka::SelectorTerm const& term) {
+                return term.kind == kafka::SelectorKind::client && term.first.value_or(0) != 0;
             });
-    std::erase_if(scenario.network.links,
-                  [](kafka::LinkRule const& link) { return link.from.empty() || link.to.empty(); });
+    remove_dangling_references(
+        scenario,
+        [&](std::string const& name) {
+            return std::ranges::contains(scenario.topics, name, &kafka::Topic::name);
+        },
+        [&](std::string const& label, std::string const& name) {
+            return label != "topic" || name != topic;
+        });
 }
 
 kafka::Topic single_partition(Subject const& full)
@@ -244,7 +231,7 @@ Subject reduce_to_partition(Subject const& full)
     std::ranges::sort(scenario.workloads, {}, &kafka::Workload::name);
     scenario.cluster.config["offsets.topic.num.partitions"] = "1";
     scenario.cluster.config["transaction.state.log.num.partitions"] = "1";
-    remove_dangling_references(scenario, full.topic);
+    remove_references_to_rest(scenario, full.topic);
     reduce_features(scenario, full);
     if (kafka::uses_tiered_storage(scenario) || kafka::uses_share_groups(scenario))
         reduced.start = reduced.start + 5_s;
@@ -447,15 +434,8 @@ void add_default_producer(Subject& subject)
     producer.rate = reduced_rate;
     producer.key = {kafka::KeySpec::Gen::sequence, 1000};
     producer.partitioner.keys = {{0, 999, subject.partition}};
-    std::vector<kafka::Workload>& workloads = subject.scenario.workloads;
-    kafka::Workload workload;
-    workload.name = "default-producer";
-    while (std::ranges::count(workloads, workload.name, &kafka::Workload::name) != 0)
-        workload.name += "-2";
-    workload.start = subject.start - sim::Instant{} - 5_s;
-    workload.is = std::move(producer);
-    workloads.push_back(std::move(workload));
-    std::ranges::sort(workloads, {}, &kafka::Workload::name);
+    add_assumed_producer(subject.scenario, std::move(producer),
+                         subject.start - sim::Instant{} - 5_s);
 }
 
 Durability durability_of(Subject const& subject)

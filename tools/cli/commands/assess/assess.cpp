@@ -1,23 +1,22 @@
 // `odradek assess`: runs a fixed list of failures on a cluster, and shows which ones it survives.
 #include <algorithm>
 #include <cstdio>
-#include <exception>
-#include <filesystem>
 #include <optional>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "model/scenario/json.h"
+#include "tools/assess/common/result_output.h"
+#include "tools/assess/common/scenario_edits.h"
 #include "tools/assess/output/output.h"
 #include "tools/assess/plan/input_text.h"
 #include "tools/assess/reference/reference_input.h"
 #include "tools/cli/host/user_error.h"
-#include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/csv_line.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/report/campaign/github.h"
-#include "tools/cli/runner/loading/chosen_variants.h"
+#include "tools/cli/runner/campaign/guided/finding_files.h"
 #include "tools/cli/runner/loading/load.h"
 #include "tools/cli/runner/options/verb.h"
 #include "tools/cli/runner/results/symptoms/symptoms.h"
@@ -35,7 +34,7 @@ struct AssessArguments : ScenarioArguments {
     std::string reference;
     std::string base;
     std::string budget;
-    std::string out{"odradek-findings"};
+    std::string out{default_findings_folder};
     std::vector<std::string> reports;
     bool is_strict{false};
     bool skips_remedies{false};
@@ -101,12 +100,8 @@ std::optional<kafka::Scenario> read_assessed_scenario(AssessedInput const& input
         print_load_diagnostics(input.text.name, read, arguments);
     if (read.has_errors())
         return {};
-    std::vector<std::size_t> const variants = chosen_variants(read.variants, arguments.variant);
-    if (variants.size() != 1)
-        throw usage_error(
-            fmt::format("the scenario has {} variants, but assess takes one", variants.size()),
-            "choose it, as in --variant " + shell_word(read.variants.front().variant));
-    kafka::Scenario& scenario = read.variants[variants.front()];
+    kafka::Scenario scenario =
+        single_variant(std::move(read.variants), arguments.variant, "assess");
     if (auto const scripted =
             std::ranges::find_if(scenario.workloads, &kafka::Workload::is_scripted);
         scripted != scenario.workloads.end())
@@ -114,7 +109,7 @@ std::optional<kafka::Scenario> read_assessed_scenario(AssessedInput const& input
                                       "would make no calls",
                                       scripted->name),
                           "describe its traffic with a producer or consumer workload");
-    return std::move(scenario);
+    return scenario;
 }
 
 // A broken guarantee can be accepted only by its cause, and a bound is changed in the file.
@@ -169,15 +164,6 @@ std::uint64_t first_seed(AssessArguments const& arguments, kafka::Scenario const
     return seeds.has_first ? seeds.first : scenario.run.seed.value_or(1);
 }
 
-// Fails before the runs if a result could not be saved.
-void prepare_outputs(std::string const& out, std::string const& name)
-{
-    if (out.empty())
-        throw usage_error("--out: the folder name is empty", "use . for the current folder");
-    std::filesystem::create_directories(out);
-    check_output(file_prefix(out, name) + "fixed.json");
-}
-
 // Assesses the files as they are after the patch, which need not give the scenario with the
 // remedies.
 Patch assessed_patch(Assessment const& result, importer::Sources const& sources,
@@ -205,41 +191,38 @@ Patch assessed_patch(Assessment const& result, importer::Sources const& sources,
     workers.phase = "with the patch, ";
     std::uint64_t const earlier_errors = workers.runner->internal_error_count();
     patch.result = run_assessment(
-        std::move(read.variants[chosen_variants(read.variants, arguments.variant).front()]),
-        options, workers);
+        single_variant(std::move(read.variants), arguments.variant, "assess"), options, workers);
     if (workers.runner->internal_error_count() == earlier_errors)
         patch.result->internal_error.reset();
     return patch;
 }
 
-void print_assessment(Output const& output, AssessArguments const& arguments,
-                      std::vector<ReportFile> reports, Paint const& color)
+ResultOutput::Writers assessment_writers(Output& output, FindingFolder& folder,
+                                         AssessArguments const& arguments)
 {
-    auto const render = [&](std::string const& format, Paint const& paint) {
-        return format == "json"       ? assessment_json(output)
-               : format == "junit"    ? assessment_junit(output, arguments.verbose)
-               : format == "markdown" ? assessment_markdown(output, arguments.verbose)
-                                      : assessment_text(output, arguments.verbose, paint);
-    };
-    fmt::print("{}", render(arguments.format, color));
-    std::fflush(stdout);
-    add_github_summary(assessment_markdown(output, arguments.verbose));
-    for (ReportFile const& file : reports)
-        if (!file.shows_runs())
-            write_output(file.path, render(file.format, {}));
-    std::erase_if(reports, [](ReportFile const& file) { return !file.shows_runs(); });
-    // The values of --var can be secrets.
-    write_run_reports(output, reports,
-                      arguments.inputs.variables.empty() ? arguments.inputs.command_line : "");
+    return {.save_findings = [&] { save_runs(output, folder); },
+            .render =
+                [&](std::string const& format, Paint const& paint) {
+                    bool const verbose = arguments.verbose;
+                    return format == "json"       ? assessment_json(output)
+                           : format == "junit"    ? assessment_junit(output, verbose)
+                           : format == "markdown" ? assessment_markdown(output, verbose)
+                                                  : assessment_text(output, verbose, paint);
+                },
+            .write_run_reports =
+                [&](std::vector<ReportFile> const& files) {
+                    add_github_summary(assessment_markdown(output, arguments.verbose));
+                    // The values of --var can be secrets.
+                    ImportArguments const& inputs = arguments.inputs;
+                    write_run_reports(output, files,
+                                      inputs.variables.empty() ? inputs.command_line : "");
+                }};
 }
 
 ExitCode assess_command(AssessArguments const& arguments)
 {
-    std::vector<std::string_view> const formats{"text", "json", "junit", "markdown"};
-    choose("--format", arguments.format, formats);
-    read_exit_code_style(arguments.exit_code_style);
-    Paint const color{shows_color(arguments.color, stdout)};
-    std::vector<ReportFile> reports = read_reports(arguments.reports, arguments.quiet, formats);
+    ResultOutput const destination(arguments, arguments.reports,
+                                   {"text", "json", "junit", "markdown"});
     AssessOptions options = read_assess_options(arguments);
     unsigned const jobs = read_jobs(arguments.jobs);
     std::optional<std::int64_t> budget_ms;
@@ -255,11 +238,10 @@ ExitCode assess_command(AssessArguments const& arguments)
                                        arguments.inputs, *scenario);
     if (input.sources)
         options.has_ephemeral_brokers = has_only_ephemeral_brokers(input.sources->facts);
-    prepare_outputs(arguments.out, scenario->name);
+    FindingFolder folder(arguments.out, scenario->name);
+    folder.check(folder.file_name("fixed.json"));
     if (input.is_imported) {
-        input.text.name = (std::filesystem::path{arguments.out} / "imported-").string() +
-                          scenario->name + ".json";
-        write_output(input.text.name, input.text.text);
+        input.text.name = folder.write("imported-" + scenario->name + ".json", input.text.text);
         if (!arguments.quiet)
             fmt::print(stderr, "odradek: the scenario is saved as {}\n",
                        shell_word(input.text.name));
@@ -290,16 +272,8 @@ ExitCode assess_command(AssessArguments const& arguments)
                   .differences = input.differences,
                   .patch = std::move(patch),
                   .is_imported = input.is_imported,
-                  .run_options = arguments.lenient_config ? " --lenient-config" : ""};
-    std::exception_ptr failure;  // A full disk must not discard the result.
-    try {
-        save_runs(output, arguments.out);
-    } catch (UserError const&) {
-        failure = std::current_exception();
-    }
-    print_assessment(output, arguments, std::move(reports), color);
-    if (failure)
-        std::rethrow_exception(failure);
+                  .run_options = repeat_options(arguments)};
+    destination.deliver(assessment_writers(output, folder, arguments));
     return result.exit_code();
 }
 

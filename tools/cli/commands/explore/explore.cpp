@@ -1,22 +1,22 @@
 // `odradek explore FILE`: finds the fewest faults that break a cluster.
 #include <algorithm>
 #include <cstdio>
-#include <filesystem>
 #include <optional>
 #include <set>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "tools/assess/common/result_output.h"
+#include "tools/assess/common/scenario_edits.h"
 #include "tools/assess/explore/output/formats.h"
 #include "tools/assess/explore/output/text.h"
 #include "tools/assess/explore/space/features.h"
 #include "tools/cli/host/user_error.h"
-#include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/csv_line.h"
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/output/values.h"
-#include "tools/cli/runner/loading/chosen_variants.h"
+#include "tools/cli/runner/campaign/guided/finding_files.h"
 #include "tools/cli/runner/loading/load.h"
 #include "tools/cli/runner/options/verb.h"
 
@@ -32,7 +32,7 @@ struct ExploreArguments : ScenarioArguments {
     std::string fault_duration;
     std::string outage;
     std::string budget{"10m"};
-    std::string out{"odradek-findings"};
+    std::string out{default_findings_folder};
     std::vector<std::string> reports;
     bool keep_going{false};
     bool no_failed_sends{false};
@@ -54,12 +54,8 @@ std::optional<kafka::Scenario> load_explored_scenario(ExploreArguments const& ar
     print_load_diagnostics(file, read, arguments);
     if (read.has_errors())
         return {};
-    std::vector<std::size_t> const variants = chosen_variants(read.variants, arguments.variant);
-    if (variants.size() != 1)
-        throw usage_error(
-            fmt::format("the scenario has {} variants, but explore searches one", variants.size()),
-            "choose it, as in --variant " + shell_word(read.variants.front().variant));
-    kafka::Scenario scenario = std::move(read.variants[variants.front()]);
+    kafka::Scenario scenario =
+        single_variant(std::move(read.variants), arguments.variant, "explore");
     scenario.run.seed = arguments.seed.empty() ? scenario.run.seed.value_or(1)
                                                : read_seed("--seed", arguments.seed);
     return scenario;
@@ -124,49 +120,30 @@ Context read_search_options(ExploreArguments const& arguments, kafka::Scenario c
     return context;
 }
 
-// Fails before the search, and leaves no empty folder behind.
-void check_findings_folder(std::string const& folder)
-{
-    if (folder.empty())
-        throw usage_error("--out: the folder name is empty", "use . for the current folder");
-    bool const created = std::filesystem::create_directories(folder);
-    check_output(folder + "/.odradek-probe");
-    if (created)
-        std::filesystem::remove(folder);
-}
-
 ExitCode explore_command(ExploreArguments const& arguments)
 {
-    std::vector<std::string_view> const formats{"text", "json", "junit"};
-    choose("--format", arguments.format, formats);
-    read_exit_code_style(arguments.exit_code_style);
-    Paint const color{shows_color(arguments.color, stdout)};
-    std::vector<ReportFile> reports = read_reports(arguments.reports, arguments.quiet, formats);
+    ResultOutput const destination(arguments, arguments.reports, {"text", "json", "junit"});
     std::optional<kafka::Scenario> scenario = load_explored_scenario(arguments);
     if (!scenario)
         return ExitCode::invalid;
     Exploration all;
     all.baseline = make_baseline(std::move(*scenario));
     all.context = read_search_options(arguments, all.baseline.scenario);
-    all.run_options = arguments.lenient_config ? " --lenient-config" : "";
-    check_findings_folder(arguments.out);
+    all.run_options = repeat_options(arguments);
+    FindingFolder folder(arguments.out, all.baseline.scenario.name);
+    folder.check(".odradek-probe");
 
     run_exploration(all);
     all.context.runner->progress.clear();
-    save_findings(all, arguments.out);
-
     auto const render = [&](std::string const& format, Paint const& paint) {
         return format == "json"    ? exploration_json(all, arguments.verbose)
                : format == "junit" ? exploration_junit(all)
                                    : exploration_text(all, arguments.verbose, paint);
     };
-    fmt::print("{}", render(arguments.format, color));
-    std::fflush(stdout);
-    for (ReportFile const& file : reports)
-        if (!file.shows_runs())
-            write_output(file.path, render(file.format, Paint{}));
-    std::erase_if(reports, [](ReportFile const& file) { return !file.shows_runs(); });
-    write_finding_reports(all, reports, "odradek explore " + arguments.line);
+    auto const write_reports = [&](std::vector<ReportFile> const& files) {
+        write_finding_reports(all, files, "odradek explore " + arguments.line);
+    };
+    destination.deliver({[&] { save_findings(all, folder); }, render, write_reports});
     return all.exit_code();
 }
 

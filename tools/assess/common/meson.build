@@ -1,0 +1,1 @@
+sources += files('finding_folder.cpp', 'result_output.cpp', 'scenario_edits.cpp')
