@@ -23,15 +23,10 @@ using Json = nlohmann::ordered_json;
 
 Json row_json(Output const& output, std::size_t index)
 {
-    static std::map<std::string, char const*> const results{{"", "skipped"},
-                                                            {"ok", "survived"},
-                                                            {"risk", "risk"},
-                                                            {"?", "inconclusive"},
-                                                            {"FAIL", "failed"}};
     Row const& row = output.result.rows[index];
     Json json{{"name", row.failure->name},
               {"title", row.failure->title},
-              {"result", results.at(row_mark(output.result, index))},
+              {"result", json_result(row_result(output.result, index))},
               {"reason", null_if_empty(row.skipped + row.gap)},
               {"explanation", null_if_empty(row_reason(output.result, index))},
               {"runs", row.runs}};
@@ -152,8 +147,8 @@ Json patch_json(Output const& output)
         json[placement.obstacle.empty() ? "changes" : "manual"].push_back(std::move(change));
     }
     for (std::size_t row = 0; patch.result && row < patch.result->rows.size(); ++row)
-        if (std::string const mark = row_mark(*patch.result, row); !mark.empty() && mark != "ok")
-            json[mark == "risk" ? "risks" : "remaining"].push_back(
+        if (RowResult const found = row_result(*patch.result, row); found >= RowResult::risk)
+            json[found == RowResult::risk ? "risks" : "remaining"].push_back(
                 {{"row", patch.result->rows[row].failure->name},
                  {"explanation", row_reason(*patch.result, row)}});
     for (std::size_t i = 0; patch.result && i < patch.result->headroom.size(); ++i)
@@ -225,29 +220,20 @@ std::string assessment_junit(Output const& output, bool verbose)
         "assess " + sim::one_line(result.file.name), {}, assessment_text(output, verbose, {})};
     for (std::size_t i = 0; i < result.rows.size(); ++i) {
         Row const& row = result.rows[i];
-        std::string const mark = row_mark(result, i);
-        // A row in doubt must not look like one that does not apply.
+        RowResult const found = row_result(result, i);
         JunitCase& test = suite.cases.emplace_back(
-            JunitCase{std::string{row.failure->title},
-                      mark.empty()                    ? JunitCase::Status::skipped
-                      : mark == "FAIL" || mark == "?" ? JunitCase::Status::failed
-                                                      : JunitCase::Status::passed,
-                      mark == "FAIL" ? "" : row.skipped + row.gap});
+            JunitCase{std::string{row.failure->title}, junit_status(found),
+                      found == RowResult::fails ? "" : row.skipped + row.gap});
         for (Finding const& finding : result.findings)
             if (finding.row == i) {
                 test.message = test.message.empty() ? finding_sentence(finding) : test.message;
                 test.text += finding_details(output, finding);
             }
     }
-    for (HeadroomRow const& row : result.headroom) {
-        std::string const mark = headroom_mark(row);
+    for (HeadroomRow const& row : result.headroom)
         suite.cases.push_back(
-            {"headroom: " + std::string{row.resource.title},
-             mark.empty()     ? JunitCase::Status::skipped
-             : mark == "FAIL" ? JunitCase::Status::failed
-                              : JunitCase::Status::passed,
+            {"headroom: " + std::string{row.resource.title}, junit_status(row_result(row)),
              row.regressions.empty() ? headroom_cells(row).back() : row.regressions.front()});
-    }
     if (result.internal_error)
         suite.cases.push_back(
             {internal_error_name, JunitCase::Status::failed, internal_error_note(output)});

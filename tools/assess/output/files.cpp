@@ -64,7 +64,7 @@ void write_run_reports(Output const& output, std::vector<ReportFile> const& file
     data.summary.append_range(comparison_lines(result));
     data.summary.append_range(symptom_lines(result));
     for (auto const& [mark, reason] : shared_reasons(output))
-        data.summary.push_back(fmt::format("[{}] {}", mark, reason));
+        data.summary.push_back(fmt::format("[{}] {}", mark_of(mark), reason));
     for (int number = 0; Advice const& advice : advice_of(output))
         data.summary.push_back(
             fmt::format("{}. {} {} {}", ++number, advice.action, advice.evidence, advice.price));
@@ -100,7 +100,7 @@ void write_run_reports(Output const& output, std::vector<ReportFile> const& file
         Row const& row = result.rows[i];
         auto const worst = std::ranges::find(result.findings, i, &Finding::row);
         TableRow& line = table.rows.emplace_back(
-            TableRow{{std::string{row.failure->title}, row_mark(result, i)}});
+            TableRow{{std::string{row.failure->title}, mark_of(row_result(result, i))}});
         line.cell_runs = {std::nullopt,
                           index_of(worst == result.findings.end() ? nullptr : worst->example, i)};
         std::vector<std::string> texts = row_cells(result, i);
@@ -116,7 +116,7 @@ void write_run_reports(Output const& output, std::vector<ReportFile> const& file
         titles.append_range(headroom_titles);
         Table& headroom = data.tables.emplace_back(table_of_texts("Headroom", titles));
         for (HeadroomRow const& row : result.headroom) {
-            TableRow& line = headroom.rows.emplace_back(TableRow{{headroom_mark(row)}});
+            TableRow& line = headroom.rows.emplace_back(TableRow{{mark_of(row_result(row))}});
             std::ranges::copy(headroom_cells(row), std::back_inserter(line.cells));
         }
     }

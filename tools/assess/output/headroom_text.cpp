@@ -6,12 +6,6 @@
 
 namespace odradek::cli::assess {
 
-std::string headroom_mark(HeadroomRow const& row)
-{
-    constexpr std::array marks{"ok", "risk", "FAIL", "risk", ""};
-    return marks.at(static_cast<std::size_t>(row.result));
-}
-
 std::vector<std::string> headroom_cells(HeadroomRow const& row)
 {
     constexpr std::array prefixes{"", "", "", "accepted: ", "unknown: "};

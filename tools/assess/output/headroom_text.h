@@ -12,8 +12,6 @@ namespace odradek::cli::assess {
 inline constexpr std::array headroom_titles{"resource", "now", "without a broker", "without a zone",
                                             "limit"};
 
-// As row_mark(): "FAIL", "risk" or "ok", and nothing if the result is unknown.
-std::string headroom_mark(HeadroomRow const& row);
 std::vector<std::string> headroom_cells(HeadroomRow const& row);  // One for each title.
 // The failures and resources that the verdict says nothing about.
 std::vector<std::string> untested_parts(Assessment const& result);

@@ -173,7 +173,7 @@ std::vector<SharedReason> shared_reasons(Output const& output)
             reason.text, names.size(), kafka::words::listed(names, max_names));
         if (finding != nullptr && advised.insert(finding->harm.cause).second)
             text += cause_advice(result, finding->harm);
-        shared.push_back({row_mark(result, row), std::move(text)});
+        shared.push_back({row_result(result, row), std::move(text)});
     }
     return shared;
 }

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/assess/output/marks.h"
 #include "tools/assess/output/output.h"
 
 namespace odradek::cli::assess {
@@ -17,7 +18,7 @@ std::string row_reason(Assessment const& result, std::size_t row);
 std::string unshared_row_reason(Assessment const& result, std::size_t row);
 
 struct SharedReason {
-    std::string mark;  // Of its rows.
+    RowResult result;  // Of its rows.
     std::string text;  // With its rows, and a workaround unless it has a remedy.
 };
 // The worst comes first.

@@ -159,20 +159,20 @@ std::string verdict_word(Assessment const& result) { return cli::verdict_word(re
 
 std::string verdict_sentence(Assessment const& result)
 {
-    std::map<std::string, std::size_t> marks;
+    std::map<RowResult, std::size_t> marks;
     for (std::size_t row = 0; row < result.rows.size(); ++row)
-        ++marks[row_mark(result, row)];
+        ++marks[row_result(result, row)];
     std::vector<std::string> risks;
     for (Status const status : risk_statuses)
         if (!with_status(result, status).empty())
             risks.push_back(status_label(status));
     std::string const harmed = fmt::format("with harm ({})", fmt::join(risks, ", "));
     std::string text;
-    for (auto const& [mark, state] : {std::pair{"ok", "survived"},
-                                      {"FAIL", "failed"},
-                                      {"?", "in doubt"},
-                                      {"risk", harmed.c_str()},
-                                      {"", "not run"}})
+    for (auto const& [mark, state] : {std::pair{RowResult::ok, "survived"},
+                                      {RowResult::fails, "failed"},
+                                      {RowResult::undecided, "in doubt"},
+                                      {RowResult::risk, harmed.c_str()},
+                                      {RowResult::skipped, "not run"}})
         if (marks[mark] != 0)
             text += text.empty() ? fmt::format("{} {}", counted(marks[mark], "row"), state)
                                  : fmt::format(", {} {}", marks[mark], state);
@@ -188,27 +188,6 @@ std::string verdict_sentence(Assessment const& result)
     if (std::vector<std::string> const untested = untested_parts(result); !untested.empty())
         text += fmt::format("; not tested: {}", fmt::join(untested, ", "));
     return text + (result.is_stopped ? "; stopped early" : "");
-}
-
-RowResult row_result(Assessment const& result, std::size_t row)
-{
-    using enum RowResult;
-    if (!result.rows[row].skipped.empty())
-        return skipped;
-    RowResult found = result.rows[row].gap.empty() ? ok : undecided;
-    for (Finding const& finding : result.findings)
-        if (finding.row == row) {
-            if (result.fails(finding))
-                return fails;
-            found = found == undecided || finding.status <= Status::deferred ? undecided : risk;
-        }
-    return found;
-}
-
-std::string row_mark(Assessment const& result, std::size_t row)
-{
-    constexpr std::array marks{"", "ok", "risk", "?", "FAIL"};
-    return marks.at(static_cast<std::size_t>(row_result(result, row)));
 }
 
 std::vector<std::string> row_cells(Assessment const& result, std::size_t row)

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/assess/output/marks.h"
 #include "tools/assess/output/output.h"
 
 namespace odradek::cli::assess {
@@ -13,10 +14,6 @@ std::string heading(Assessment const& result);
 std::string verdict_word(Assessment const& result);
 std::string verdict_sentence(Assessment const& result);
 
-// "FAIL", "?" if the row is in doubt, "risk" if it has harm that does not fail, "ok", or nothing.
-enum class RowResult : std::uint8_t { skipped, ok, risk, undecided, fails };
-RowResult row_result(Assessment const& result, std::size_t row);
-std::string row_mark(Assessment const& result, std::size_t row);
 // One text for each column, or a single one for the whole row.
 std::vector<std::string> row_cells(Assessment const& result, std::size_t row);
 // The findings that give the row its mark. A bug of Kafka that loses nothing comes last, because

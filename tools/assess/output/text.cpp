@@ -16,6 +16,7 @@
 #include "tools/cli/output/paragraph.h"
 #include "tools/cli/output/screen.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/results/result_text.h"
 
 namespace odradek::cli::assess {
 
@@ -24,22 +25,14 @@ namespace {
 constexpr std::ptrdiff_t assessment_height = 50;
 constexpr std::ptrdiff_t min_advice_height = 14;  // Below the tables, however long they are.
 
-std::string painted_mark(std::string const& mark, Paint const& paint)
-{
-    return mark == "FAIL"                   ? paint.bad(mark)
-           : mark == "ok" || mark == "PASS" ? paint.good(mark)
-                                            : paint.warning(mark);
-}
-
 std::string table_lines(Output const& output, Paint const& paint)
 {
     constexpr std::size_t table_width = 96;
     constexpr std::array<std::size_t, shown_columns> widths{7, 12, 10, 9, 9, 7, 0};
     Assessment const& result = output.result;
-    auto const line = [&](std::string const& mark, std::string_view title,
+    auto const line = [&](RowResult mark, std::string_view title,
                           std::vector<std::string> const& cells) {
-        std::string text =
-            fmt::format("{}{:{}}{:<31}", painted_mark(mark, paint), "", 5 - mark.size(), title);
+        std::string text = fmt::format("{}{:<31}", terminal_mark(mark, paint), title);
         for (std::size_t i = 0; i < cells.size(); ++i)
             text += i + 1 == cells.size() ? sim::one_line(cells[i])
                                           : fmt::format("{:<{}} ", cells[i], widths.at(i) - 1);
@@ -48,7 +41,7 @@ std::string table_lines(Output const& output, Paint const& paint)
     std::vector<std::string> titles;
     for (std::size_t i = 0; i < shown_columns; ++i)
         titles.emplace_back(columns.at(i).title);
-    std::string text = line("", "failure", titles);
+    std::string text = line(RowResult::skipped, "failure", titles);
     for (std::size_t row = 0; row < result.rows.size(); ++row) {
         Failure const& failure = *result.rows[row].failure;
         bool const is_foreign = output.is_imported && failure.severity == Severity::own &&
@@ -56,7 +49,7 @@ std::string table_lines(Output const& output, Paint const& paint)
         if (is_foreign ||
             (!result.options.only.empty() && !result.options.only.contains(failure.name)))
             continue;
-        text += line(row_mark(result, row), failure.title, row_cells(result, row));
+        text += line(row_result(result, row), failure.title, row_cells(result, row));
         if (std::string const reason = unshared_row_reason(result, row); !reason.empty())
             text += paragraph("       ", 9, sim::one_line(reason), table_width);
     }
@@ -64,8 +57,8 @@ std::string table_lines(Output const& output, Paint const& paint)
     text += legend.empty() ? "" : screen_lines(5, legend);
     std::string shared;
     for (auto const& [mark, reason] : shared_reasons(output))
-        shared += painted_mark(mark, paint) +
-                  paragraph("", 5, sim::one_line(reason), table_width).substr(mark.size());
+        shared += terminal_mark(mark, paint) +
+                  paragraph("", mark_width, sim::one_line(reason), table_width).substr(mark_width);
     return text + (shared.empty() ? "" : "\n" + shared);
 }
 
@@ -81,11 +74,11 @@ std::string headroom_lines(Assessment const& result, Paint const& paint)
     std::string text = fmt::format("     {:<23}{}{}\n", headroom_titles.front(),
                                    figures(headroom_titles), headroom_titles.back());
     for (HeadroomRow const& row : result.headroom) {
-        std::string const mark = headroom_mark(row);
+        RowResult const mark = row_result(row);
         std::vector<std::string> cells = headroom_cells(row);
         // Resources that lack the same input share a line.
         auto const shares_line = [&](HeadroomRow const& other) {
-            return &other == &row || (mark.empty() && other.text == row.text &&
+            return &other == &row || (mark == RowResult::skipped && other.text == row.text &&
                                       row.broker.empty() && other.broker.empty());
         };
         if (&*std::ranges::find_if(result.headroom, shares_line) != &row)
@@ -96,8 +89,8 @@ std::string headroom_lines(Assessment const& result, Paint const& paint)
         std::string const start =
             fmt::format("{:<22} {}", cells.front(), row.now ? figures(cells) : "");
         std::string const limit = sim::one_line(cells.back());
-        text += fmt::format("{}{:{}}", painted_mark(mark, paint), "", 5 - mark.size());
-        if (5 + start.size() + limit.size() <= table_width)
+        text += terminal_mark(mark, paint);
+        if (mark_width + start.size() + limit.size() <= table_width)
             text += start + limit + "\n";
         else
             text += start.substr(0, start.find_last_not_of(' ') + 1) + "\n" +
@@ -163,7 +156,7 @@ std::string assessment_text(Output const& output, bool verbose, Paint const& pai
     for (std::size_t i = 0; verbose && i < result.findings.size(); ++i)
         bottom += finding_details(output, result.findings[i]);
     bottom += fmt::format("{}{}{}  {}\n", repeat_line(output), confirmation_text(output),
-                          painted_mark(verdict_word(result), paint), verdict_sentence(result));
+                          painted_verdict(result.exit_code(), paint), verdict_sentence(result));
 
     // Every remedy is named. To fit the screen, the risks go first, and then the remedies' details.
     std::vector<Advice> const advice = advice_of(output);
@@ -204,29 +197,27 @@ std::string assessment_markdown(Output const& output, bool verbose)
         for (std::string const& line : lines)
             text += markdown_text(line) + "\n\n";
     for (auto const& [mark, reason] : shared_reasons(output))
-        text += fmt::format("**{}** {}\n\n", mark, markdown_text(reason));
+        text += fmt::format("**{}** {}\n\n", mark_of(mark), markdown_text(reason));
     text += "| failure | result |";
     for (std::size_t i = 0; i < shown_columns; ++i)
         text += fmt::format(" {} |", columns.at(i).title);
     text += " reason |\n|---|---|---|---|---|---|---|---|---|---|\n";
     for (std::size_t row = 0; row < result.rows.size(); ++row) {
-        std::string const mark = row_mark(result, row);
         std::vector<std::string> cells = row_cells(result, row);
         cells.resize(shown_columns);
         cells.push_back(unshared_row_reason(result, row));
         std::ranges::transform(cells, cells.begin(), markdown_text);
         text += fmt::format("| {} | {} | {} |\n", result.rows[row].failure->title,
-                            mark == "FAIL" ? "**FAIL**" : mark, fmt::join(cells, " | "));
+                            markdown_mark(row_result(result, row)), fmt::join(cells, " | "));
     }
     if (!result.headroom.empty())
         text += fmt::format("\n| result | {} |\n|---|---|---|---|---|---|\n",
                             fmt::join(headroom_titles, " | "));
     for (HeadroomRow const& row : result.headroom) {
-        std::string const mark = headroom_mark(row);
         std::vector<std::string> cells = headroom_cells(row);
         std::ranges::transform(cells, cells.begin(), markdown_text);
-        text += fmt::format("| {} | {} |\n", mark == "FAIL" ? "**FAIL**" : mark,
-                            fmt::join(cells, " | "));
+        text +=
+            fmt::format("| {} | {} |\n", markdown_mark(row_result(row)), fmt::join(cells, " | "));
     }
     for (std::string const& note : {column_legend(result), internal_error_note(output)})
         text += note.empty() ? "" : "\n" + markdown_text(note) + "\n";

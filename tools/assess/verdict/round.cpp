@@ -405,8 +405,10 @@ void Round::run_row(std::size_t index)
     for (std::size_t i = 0; i < plan.cases.size() && row.gap.empty(); ++i)
         if (std::string const& name = plan.cases[i].target.name; !tested.contains(i))
             row.gap = "no fault met work" + (name.empty() ? "" : " of " + name);
-    if (row.gap.empty())
-        row.gap = stopped_gap;  // Until it has been compared.
+    if (row.gap.empty()) {
+        row.gap = stopped_gap;
+        uncompared_.insert(index);
+    }
     std::span const found{std::ranges::find(result_.findings, index, &Finding::row),
                           result_.findings.end()};
     for (Finding& finding : found)
@@ -428,8 +430,8 @@ void Round::compare_row(std::size_t index)
             decide(finding);
     find_excesses(index);
     compare_with_reference(index);
-    if (std::string& gap = result_.rows[index].gap; gap == stopped_gap)
-        gap.clear();
+    if (uncompared_.erase(index) != 0)
+        result_.rows[index].gap.clear();
 }
 
 // The comparisons come last, because they need fewer runs once any row has failed.

@@ -4,6 +4,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "tools/assess/common/remedy_search.h"
@@ -71,7 +72,8 @@ private:
     Experiment experiment_;
     std::map<SafeSetting::Tier, ChangeSet> harmless_;
     std::unique_ptr<ReferenceRuns> reference_;  // Created on first use.
-    ChangeSet last_named_;                      // The settings of the latest excess.
+    std::set<std::size_t> uncompared_;  // The rows whose only gap is the pending comparison.
+    ChangeSet last_named_;              // The settings of the latest excess.
 };
 
 }  // namespace odradek::cli::assess

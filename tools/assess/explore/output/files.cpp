@@ -10,6 +10,7 @@
 #include "tools/assess/explore/output/formats.h"
 #include "tools/assess/explore/output/text.h"
 #include "tools/cli/report/written_reports.h"
+#include "tools/cli/runner/runs/all_runs.h"
 
 namespace odradek::cli::explore {
 
@@ -58,12 +59,12 @@ void write_finding_reports(Exploration const& all, std::vector<ReportFile> const
                            std::string const& command)
 {
     constexpr std::size_t max_runs = 6;
-    std::string headline = verdict_line(all, Paint{});
+    auto const [code, sentence] = search_verdict(all);
     report::ReportData data{.kind = "explore",
                             .title = all.baseline.scenario.name,
                             .command = command,
                             .text = exploration_text(all, true, Paint{}),
-                            .summary = {headline.replace(headline.find(' '), 1, ":") + "."}};
+                            .summary = {fmt::format("{}: {}.", verdict_word(code), sentence)}};
     for (CategoryName const& name : categories)
         data.summary.push_back(
             fmt::format("{}: {}.", name.title, category_summary(all, name.category)));

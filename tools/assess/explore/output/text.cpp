@@ -13,6 +13,7 @@
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/paragraph.h"
 #include "tools/cli/runner/results/cause_summary.h"
+#include "tools/cli/runner/results/result_text.h"
 #include "tools/cli/runner/results/violation_causes.h"
 
 namespace odradek::cli::explore {
@@ -397,27 +398,28 @@ std::string coverage_text(Exploration const& all, Paint const& paint)
            bullet_section(paint.warning("Gaps that rule out a pass"), all.gaps);
 }
 
-std::string verdict_line(Exploration const& all, Paint const& paint)
+SearchVerdict search_verdict(Exploration const& all)
 {
     std::size_t fewest = SIZE_MAX;
     for (Finding const& finding : all.findings)
         if (finding.is_failure())
             fewest = std::min(fewest, finding.faults.size());
     if (fewest != SIZE_MAX)
-        return paint.bad("FAIL") + "  the smallest failure found has " + counted(fewest, "fault");
+        return {ExitCode::violated, "the smallest failure found has " + counted(fewest, "fault")};
     if (all.exit_code() != ExitCode::held)
-        return paint.warning("INCONCLUSIVE") + "  no confirmed failure, but the search has gaps";
+        return {ExitCode::inconclusive, "no confirmed failure, but the search has gaps"};
     bool const sends_fail = std::ranges::any_of(all.findings, [](Finding const& finding) {
         return finding.confirmed && category_of(finding.symptom) == Category::failed_sends;
     });
     bool const spares_quorum =
         all.context.max_faults > 1 &&
         std::ranges::count(all.context.space.kinds, FaultKind::lost_disk) != 0;
-    return fmt::format("{}  no {}failure found with up to {}{}{}; this is not a proof",
-                       paint.good("PASS"), all.accepted.empty() ? "" : "unaccepted ",
-                       counted(all.faults_covered(), "fault"),
-                       spares_quorum ? " that leave a majority of the metadata disks" : "",
-                       sends_fail ? ", but sends fail" : "");
+    return {ExitCode::held,
+            fmt::format("no {}failure found with up to {}{}{}; this is not a proof",
+                        all.accepted.empty() ? "" : "unaccepted ",
+                        counted(all.faults_covered(), "fault"),
+                        spares_quorum ? " that leave a majority of the metadata disks" : "",
+                        sends_fail ? ", but sends fail" : "")};
 }
 
 std::string exploration_text(Exploration const& all, bool verbose, Paint const& paint)
@@ -446,7 +448,8 @@ std::string exploration_text(Exploration const& all, bool verbose, Paint const& 
                                             counted(cost.runs.load(), "run"), cost.events.load(),
                                             cost.cause_events.load())});
     text += coverage_text(all, paint);
-    return text + "\n" + verdict_line(all, paint) + "\n";
+    auto const [code, sentence] = search_verdict(all);
+    return fmt::format("{}\n{}  {}\n", text, painted_verdict(code, paint), sentence);
 }
 
 }  // namespace odradek::cli::explore

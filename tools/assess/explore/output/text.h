@@ -21,7 +21,12 @@ std::vector<std::string> accepted_lines(Exploration const& all);
 std::vector<std::string> covered(Exploration const& all);
 std::vector<std::string> not_covered(Exploration const& all);
 std::string coverage_text(Exploration const& all, Paint const& paint);
-std::string verdict_line(Exploration const& all, Paint const& paint);
+// An interrupted search still states its result so far.
+struct SearchVerdict {
+    ExitCode code;
+    std::string sentence;
+};
+SearchVerdict search_verdict(Exploration const& all);
 
 std::string exploration_text(Exploration const& all, bool verbose, Paint const& paint);
 

@@ -100,7 +100,7 @@ void add_internal_topics(Exploration& all)
         std::map<std::string, Subject> const subjects = coordinator_partitions(all, topic);
         for (auto const& [placement, full] : subjects) {
             Subject const reduced = reduce(full);
-            all.classes.push_back({durability_text(reduced), {topic}, 1, full, reduced});
+            all.classes.push_back({class_settings(reduced), {topic}, 1, full, reduced});
         }
         if (accepts_weakness(all.baseline.scenario.expect, topic))
             continue;

@@ -23,21 +23,16 @@ bool is_server_setting(SafeSetting const& setting)
            setting.pointer.starts_with("/cluster/nodeConfig/");
 }
 
-// The places of the topics and workloads that the finding does not involve.
-std::set<std::string> unrelated_places(Finding const& finding, Exploration const& all)
+// Whether it is a setting of another topic, or of a workload that uses none of the `topics`.
+bool is_unrelated(SafeSetting const& setting, std::set<std::string> const& topics,
+                  std::vector<kafka::Workload> const& workloads)
 {
-    std::set<std::string> topics = all.topics_of(finding);
-    for (kafka::Topic const& topic : finding.reduced.topics)
-        topics.insert(topic.name);
-    std::set<std::string> places;
-    for (kafka::Topic const& topic : all.baseline.scenario.topics)
-        if (!topics.contains(topic.name))
-            places.insert("topic " + topic.name);
-    for (kafka::Workload const& workload : all.baseline.scenario.workloads)
-        if (std::ranges::none_of(topics,
-                                 [&](auto const& name) { return uses_topic(workload, name); }))
-            places.insert("workload " + workload.name);
-    return places;
+    if (auto const owner =
+            std::ranges::find(workloads, setting.subject.workload, &kafka::Workload::name);
+        owner != workloads.end())
+        return std::ranges::none_of(topics,
+                                    [&](auto const& name) { return uses_topic(*owner, name); });
+    return !setting.subject.topic.empty() && !topics.contains(setting.subject.topic);
 }
 
 bool can_be_remedy(SafeSetting const& setting, Finding const& finding)
@@ -84,7 +79,9 @@ SafeSetting merge_places(std::vector<SafeSetting> const& places, Placement const
 std::vector<SafeSetting> remedy_candidates(Finding const& finding, Exploration const& all)
 {
     std::set<std::string> const topics = all.topics_of(finding);
-    std::set<std::string> const unrelated = unrelated_places(finding, all);
+    std::set<std::string> involved = topics;
+    for (kafka::Topic const& topic : finding.reduced.topics)
+        involved.insert(topic.name);
     Placement placement = all.placement;
     std::erase_if(placement.topics,
                   [&](auto const& topic) { return !topics.contains(topic.first); });
@@ -100,7 +97,8 @@ std::vector<SafeSetting> remedy_candidates(Finding const& finding, Exploration c
 
     std::map<std::pair<std::string, std::string>, std::vector<SafeSetting>> by_change;
     for (SafeSetting& setting : safe_settings(scenario)) {
-        if (unrelated.contains(setting.place) || !can_be_remedy(setting, finding) ||
+        if (is_unrelated(setting, involved, scenario.workloads) ||
+            !can_be_remedy(setting, finding) ||
             (setting.tier == SafeSetting::Tier::revert &&
              !written.contains({setting.pointer, setting.value})))
             continue;

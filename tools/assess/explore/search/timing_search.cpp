@@ -186,7 +186,7 @@ std::vector<std::size_t> classes_with_races(std::vector<PartitionClass> const& c
         return std::tuple{classes[i].full.replicas.size() > 1, !classes[i].assumes_producer,
                           classes[i].partitions};
     });
-    std::set<std::string> known;
+    std::set<ClassSettings> known;
     std::vector<std::size_t> chosen;
     for (std::size_t const i : order)  // An unreplicated partition shows only races of the quorum.
         if ((chosen.empty() || classes[i].full.replicas.size() > 1) &&

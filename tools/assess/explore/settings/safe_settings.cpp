@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <concepts>
 #include <cstdlib>
 #include <functional>
 #include <map>
@@ -38,6 +39,7 @@ struct SettingsPlace {
     std::string name;
     std::string pointer;
     std::function<void(Scenario&, std::function<void(Part&)> const&)> edit;
+    kafka::NamedSubject subject{};
 
     template <class Member>
     SettingsPlace<ConfigMap> config(char const* field, Member member) const
@@ -45,7 +47,8 @@ struct SettingsPlace {
         return {name, pointer + "/" + field,
                 [outer = edit, member](Scenario& in, auto const& change) {
                     outer(in, [&](Part& part) { change(std::invoke(member, part)); });
-                }};
+                },
+                subject};
     }
 };
 
@@ -53,6 +56,8 @@ template <class Item>
 SettingsPlace<Item> place_of_item(std::string const& kind, Item const& item,
                                   std::vector<Item> Scenario::* list)
 {
+    kafka::NamedSubject subject;
+    (std::same_as<Item, kafka::Topic> ? subject.topic : subject.workload) = item.name;
     return {kind + " " + item.name,
             item.source.pointer.empty() ? fmt::format("/{}s/{}", kind, item.name)
                                         : item.source.pointer,
@@ -60,7 +65,8 @@ SettingsPlace<Item> place_of_item(std::string const& kind, Item const& item,
                 if (auto found = std::ranges::find(in.*list, name, &Item::name);
                     found != (in.*list).end())
                     change(*found);
-            }};
+            },
+            subject};
 }
 
 template <class Kind>
@@ -72,7 +78,8 @@ SettingsPlace<Kind> place_of_kind(SettingsPlace<kafka::Workload> const& workload
                     if (auto* const kind = std::get_if<Kind>(&found.is))
                         change(*kind);
                 });
-            }};
+            },
+            workload.subject};
 }
 
 // Most settings are too low. One that is too high has the opposite price.
@@ -118,9 +125,11 @@ public:
             if (!decided_.contains(setting.pointer) &&
                 (!setting.is_deliberate || setting.value.empty()))
                 settings_.push_back(
-                    {setting, setting.is_deliberate || setting.key.ends_with("cleanup.policy")
-                                  ? Tier::application
-                                  : Tier::revert});
+                    {setting,
+                     setting.is_deliberate || setting.key.ends_with("cleanup.policy")
+                         ? Tier::application
+                         : Tier::revert,
+                     "", "", setting.subject});
         std::ranges::stable_sort(settings_, {}, &SafeSetting::tier);
         return std::move(settings_);
     }
@@ -132,7 +141,11 @@ private:
     {
         return settings_.emplace_back(SafeSetting{
             {key, std::move(value), std::move(replacement), place.name, place.pointer + "/" + key,
-             [outer = place.edit, edit](Scenario& in) { outer(in, edit); }}});
+             [outer = place.edit, edit](Scenario& in) { outer(in, edit); }},
+            Tier::usual,
+            "",
+            "",
+            place.subject});
     }
 
     // Adds a change unless the key has the wanted value. Either way, the key is never reverted.

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "model/causes/experiment.h"
+#include "model/scenario/named_subject.h"
 
 namespace odradek::cli::explore {
 
@@ -21,8 +22,9 @@ struct SafeSetting : kafka::explain::Change {
     };
 
     Tier tier{Tier::usual};
-    std::string price{};      // A cost that runs do not show: "needs more disk space".
-    std::string operation{};  // Set if a running cluster needs more than a new value.
+    std::string price{};            // A cost that runs do not show: "needs more disk space".
+    std::string operation{};        // Set if a running cluster needs more than a new value.
+    kafka::NamedSubject subject{};  // The topic or workload that has it; otherwise empty.
 
     std::string text() const { return value.empty() ? key : key + "=" + value; }
 };

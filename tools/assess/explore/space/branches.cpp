@@ -158,7 +158,8 @@ void add_serverless_faults(Faults& faults, Fault const& pattern, State const& st
         fault.target_text = text;
         retarget(fault, state, space);
         if (std::ranges::none_of(earlier, [&](Fault const& other) {
-                return other.end() > fault.at && other.target_text == fault.target_text;
+                return other.end() > fault.at && other.targets.empty() &&
+                       other.selector == fault.selector;
             }))
             faults.push_back(std::move(fault));
     };

@@ -118,17 +118,20 @@ std::optional<std::size_t> active_controller(kafka::Cluster const& cluster)
     return static_cast<std::size_t>(std::ranges::find(servers, *active) - servers.begin());
 }
 
-std::string durability_text(Subject const& reduced)
+ClassSettings class_settings(Subject const& reduced)
 {
     std::set<std::string> racks;
     for (std::int32_t const broker : reduced.replicas)
         racks.insert(reduced.scenario.cluster.rack_of_broker(broker));
-    Durability const settings = durability_of(reduced);
-    return fmt::format(
-        "{}{}, min.insync.replicas={}, acks={}{}{}", counted(reduced.replicas.size(), "replica"),
-        racks.contains("") ? "" : " in " + counted(racks.size(), "rack"), settings.min_isr,
-        settings.acks, settings.idempotent ? "" : ", no idempotence",
-        settings.unclean_elections ? ", unclean elections" : "");
+    return {reduced.replicas.size(), racks.contains("") ? 0 : racks.size(), durability_of(reduced)};
+}
+
+std::string ClassSettings::text() const
+{
+    return fmt::format("{}{}, min.insync.replicas={}, acks={}{}{}", counted(replicas, "replica"),
+                       racks == 0 ? "" : " in " + counted(racks, "rack"), durability.min_isr,
+                       durability.acks, durability.idempotent ? "" : ", no idempotence",
+                       durability.unclean_elections ? ", unclean elections" : "");
 }
 
 std::string placement_key(Replicas const& replicas, FaultSpace const& space)
@@ -164,7 +167,7 @@ std::vector<PartitionClass> classify(Baseline const& baseline, Placement const& 
         if (group.assumes_producer)
             add_default_producer(group.full);
         group.reduced = reduce(group.full);
-        group.settings = durability_text(group.reduced);
+        group.settings = class_settings(group.reduced);
     }
     return classes;
 }

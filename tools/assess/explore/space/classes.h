@@ -1,6 +1,7 @@
 // Groups partitions that have the same settings, and the same placement up to symmetry.
 #pragma once
 
+#include <compare>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -35,8 +36,18 @@ struct Placement {
     std::optional<std::size_t> controller;  // The active one.
 };
 
+// Classes for which these are equal lose data alike, and so share their findings.
+struct ClassSettings {
+    std::size_t replicas{0};
+    std::size_t racks{0};  // 0 if a replica has none.
+    Durability durability;
+
+    std::string text() const;  // "3 replicas in 3 racks, min.insync.replicas=2, acks=all"
+    auto operator<=>(ClassSettings const&) const = default;
+};
+
 struct PartitionClass {
-    std::string settings;  // "3 replicas in 3 racks, min.insync.replicas=2, acks=all"
+    ClassSettings settings;
     std::set<std::string> topics;
     std::size_t partitions{0};
     Subject full;                     // Its partition represents the class.
@@ -47,7 +58,7 @@ struct PartitionClass {
     bool is_internal() const { return !full.client_topic.empty(); }
     std::string description() const
     {
-        return settings + (assumes_producer ? ", assumed default producer" : "") +
+        return settings.text() + (assumes_producer ? ", assumed default producer" : "") +
                (is_after_operations ? ", after the operations" : "");
     }
 };
@@ -56,7 +67,7 @@ Replicas broker_numbers(std::vector<kafka::BrokerId> const& brokers);
 std::vector<Server> servers_of(kafka::Cluster const& cluster);
 std::optional<std::size_t> active_controller(kafka::Cluster const& cluster);
 
-std::string durability_text(Subject const& reduced);
+ClassSettings class_settings(Subject const& reduced);
 
 // Equal for symmetric placements.
 std::string placement_key(Replicas const& replicas, FaultSpace const& space);

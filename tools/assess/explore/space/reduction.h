@@ -1,6 +1,7 @@
 // Reduces a scenario to one partition with little traffic. All servers and their settings remain.
 #pragma once
 
+#include <compare>
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -68,6 +69,8 @@ struct Durability {
     bool unclean_elections{false};
     std::string acks{"all"};
     bool idempotent{true};
+
+    auto operator<=>(Durability const&) const = default;
 };
 Durability durability_of(Subject const& subject);
 
