@@ -15,6 +15,7 @@ struct Recurrence {
     unsigned runs{0};
 
     bool is_rare() const { return runs >= runs_for_rarity && hits * rare_one_in < runs; }
+    bool is_frequent() const { return 2 * hits >= runs; }  // In at least half of the runs.
 };
 
 }  // namespace odradek::cli

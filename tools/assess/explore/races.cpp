@@ -16,7 +16,7 @@ using namespace sim::literals;
 
 namespace {
 
-// A million events take about two CPU seconds.
+// Our choices, which limit the cost of the row. A million events take about two CPU seconds.
 constexpr std::uint64_t events_for_moments = 1'800'000;
 constexpr std::uint64_t events_for_timings = 6'000'000;
 constexpr std::uint64_t events_per_confirmation = 1'500'000;

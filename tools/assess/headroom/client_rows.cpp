@@ -217,16 +217,19 @@ std::string group_limit_text(GroupLoad const& group)
 
 bool is_skewed(GroupLoad const& group)
 {
-    return group.hot_load != 0 && group.busiest * 2 > group.mean * 3;
+    // Our choice, of the mean load. Evenly loaded partitions rarely divide evenly among members.
+    constexpr std::int64_t max_even_percent = 150;
+    return group.hot_load != 0 && group.busiest * 100 > group.mean * max_even_percent;
 }
 
 // Empty unless the group would fall behind after an ordinary event. No member can take a part of
 // one partition, so a hot one needs the margin that the CPU has.
 std::string group_risk_text(GroupLoad const& group)
 {
+    constexpr std::int64_t ordinary_growth = 2;  // Our choice, as a factor of the traffic.
     if (group.without_member >= GroupLoad::full)
         return fmt::format("{} cannot keep up with one member less", group.title);
-    if (is_skewed(group) && group.hot_load * 2 > GroupLoad::full)
+    if (is_skewed(group) && group.hot_load * ordinary_growth > GroupLoad::full)
         return fmt::format("no number of members lets {} handle twice the traffic of {}",
                            group.title, group.hot_partition);
     return "";

@@ -52,7 +52,7 @@ Usage const& Demand::without(BrokerIds const& stopped)
 // Those that remove the most traffic.
 std::vector<BrokerIds> Demand::busiest_outages(std::vector<BrokerIds> outages)
 {
-    constexpr std::size_t max_outages = 4;
+    constexpr std::size_t max_outages = 4;  // Our choice: each one costs a run.
     std::ranges::stable_sort(outages, std::greater{}, [&](BrokerIds const& brokers) {
         std::int64_t traffic = 0;
         for (std::int32_t const id : brokers)
@@ -65,6 +65,8 @@ std::vector<BrokerIds> Demand::busiest_outages(std::vector<BrokerIds> outages)
 
 PeakUse Demand::compare_outages(HeadroomRow& row, Use const& use, std::int64_t limit)
 {
+    // Our choice: with less of the usual throughput, an outage understates the demand.
+    constexpr std::int64_t min_throughput_percent = 80;
     PeakUse peak = busiest_broker(now(), use, {});
     row.broker = broker_title(peak.broker);
     row.now = peak.used.percent();
@@ -73,8 +75,8 @@ PeakUse Demand::compare_outages(HeadroomRow& row, Use const& use, std::int64_t l
         bool is_complete = outages.size() > 1;
         for (BrokerIds const& stopped : busiest_outages(outages)) {
             PeakUse const own = busiest_broker(without(stopped), use, stopped);
-            is_complete = is_complete &&
-                          without(stopped).acknowledged_rate * 10 >= now().acknowledged_rate * 8;
+            is_complete = is_complete && without(stopped).acknowledged_rate * 100 >=
+                                             now().acknowledged_rate * min_throughput_percent;
             most = std::max(most.value_or(UsedPart{}), own.used);
             peak = own.used > peak.used ? own : peak;
         }

@@ -15,8 +15,10 @@ namespace odradek::cli::assess {
 using HeadroomResult = HeadroomRow::Result;
 using BrokerIds = std::vector<std::int32_t>;
 
+// Our choices; Kafka has no such limits. The rest of a space or time is a reserve for the error of
+// the projection. A replica that returns needs the rest of a rate to catch up.
 inline constexpr std::int64_t max_space_percent = 90;
-inline constexpr std::int64_t max_rate_percent = 95;  // A replica that returns must catch up.
+inline constexpr std::int64_t max_rate_percent = 95;
 
 // The highest use of a resource in any of the runs.
 struct PeakUse {

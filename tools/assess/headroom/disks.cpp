@@ -48,7 +48,7 @@ DiskUsage empty_disk(Demand const& demand, std::int32_t broker,
 // A segment also rolls when an index is full. A batch adds at most one entry to each.
 sim::Wide indexed_bytes(ReplicaUsage const& replica)
 {
-    constexpr std::int64_t time_index_entry_bytes = 12;
+    constexpr std::int64_t time_index_entry_bytes = 12;  // Kafka's TimeIndex: time and offset.
     kafka::TopicConfig const& config = *replica.config;
     return sim::Wide{
                std::max<std::int64_t>(config.segment_index_bytes / time_index_entry_bytes, 1)} *

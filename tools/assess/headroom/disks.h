@@ -41,6 +41,7 @@ struct DiskUsage {
     std::optional<std::int64_t> seconds_until_full() const;
     std::string largest_topic() const;  // When the disk is full.
 
+    // Our choice: longer than the life of a disk, so only growth that never matters passes.
     static constexpr std::int64_t horizon_seconds = 10 * year_seconds;
 };
 

@@ -99,7 +99,8 @@ private:
     // Records can be on their way at either end of the window.
     static bool reads_too_few(std::int64_t read, std::int64_t written, std::int64_t in_polls)
     {
-        return (read + in_polls) * 100 < written * 95;
+        constexpr std::int64_t min_read_percent = 95;  // Our choice: the rest can be chance.
+        return (read + in_polls) * 100 < written * min_read_percent;
     }
 
     static bool can_lose_member(GroupLoad const& load, Members const& members)

@@ -18,7 +18,11 @@ namespace odradek::cli::assess {
 
 namespace {
 
+// Our choice: threads that are busier than this can delay requests.
 constexpr std::int64_t saturated_percent = 90;
+// Our choice: the CPU costs were measured on Kafka 4.1 without TLS, so a verdict leaves this factor
+// on both sides.
+constexpr std::int64_t cpu_error_factor = 2;
 
 // Empty if all brokers state that field of their machines.
 std::string missing_machine_field(Demand const& demand, char const* field, char const* hint = "")
@@ -60,11 +64,15 @@ bool runs_with_other_record_rates(Demand const& demand)
 // estimate. So the cluster must lose throughput even with cores that are twice as fast.
 bool limits_throughput(Demand& demand, BrokerIds const& stopped)
 {
-    std::optional<Usage> const doubled = demand.runs.measure(stopped, 2);
+    // Our choices: cores that limit nothing, and a loss well above the variation of a measurement.
+    constexpr std::int64_t ample_speedup = 100;
+    constexpr std::int64_t min_kept_percent = 90;
+    std::optional<Usage> const doubled = demand.runs.measure(stopped, cpu_error_factor);
     if (!doubled || std::ranges::none_of(doubled->brokers, has_saturated_threads))
         return false;
-    std::optional<Usage> const unlimited = demand.runs.measure(stopped, 100);
-    return unlimited && doubled->acknowledged_rate * 10 < unlimited->acknowledged_rate * 9;
+    std::optional<Usage> const unlimited = demand.runs.measure(stopped, ample_speedup);
+    return unlimited &&
+           doubled->acknowledged_rate * 100 < unlimited->acknowledged_rate * min_kept_percent;
 }
 
 // The producer IDs that each replica of a topic has once every producer has reached it.
@@ -164,8 +172,8 @@ std::optional<HeadroomRow> network_row(Demand& demand)
 
 std::optional<HeadroomRow> cpu_row(Demand& demand)
 {
-    constexpr std::int64_t max_trusted_percent = 50;  // It would pass at twice the cost.
-    constexpr std::int64_t overloaded_percent = 200;  // It would not fit at half the cost.
+    constexpr std::int64_t max_trusted_percent = 100 / cpu_error_factor;
+    constexpr std::int64_t overloaded_percent = 100 * cpu_error_factor;
     if (std::string reason = missing_machine_field(demand, "cores"); !reason.empty())
         return unknown_row(broker_cpu, std::move(reason));
     if (std::string reason = unmeasured_traffic(demand); !reason.empty())

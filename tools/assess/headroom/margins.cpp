@@ -20,7 +20,7 @@ namespace odradek::cli::assess {
 namespace {
 
 // A producer with Kafka's defaults gives up a record after three minutes. So a limit that concerns
-// only its retries loses nothing by shrinking to this time.
+// only its retries loses nothing by shrinking to this time, which is our choice.
 constexpr std::int64_t ample_retry_seconds = 3600;
 
 std::int64_t whole_seconds(sim::Duration time)

@@ -15,11 +15,22 @@ namespace odradek::cli::assess {
 
 namespace {
 
-// A time in the wrong unit is off by at least 24, whereas a day instead of a week is tuning.
+// Our choice: a time in the wrong unit is off by at least 24, whereas a day instead of a week, a
+// factor of 7, is tuning.
 constexpr std::int64_t sharp_time_factor = 10;
 
-// No consumer stops for longer, so any longer time is as good as no limit.
+// Our assumption: no consumer stops for longer, so any longer time is as good as no limit.
 constexpr std::int64_t ample_seconds = year_seconds;
+
+// Our choices: a use is worse if it leaves less than half of the free capacity. It must also grow
+// by a tenth, because near the limit, the free capacity is no larger than the error of the figure.
+bool is_sharply_higher(std::int64_t percent, std::int64_t before)
+{
+    constexpr std::int64_t min_kept_percent = 50;
+    constexpr std::int64_t min_grown_percent = 110;
+    return 100 * (100 - percent) < min_kept_percent * (100 - before) &&
+           100 * percent >= min_grown_percent * before;
+}
 
 // Finds the margin with which another is compared.
 class MarginIndex {
@@ -72,9 +83,8 @@ std::string worse_result(HeadroomRow const& own, std::vector<HeadroomRow> const&
         return "";
     for (auto const column : {&HeadroomRow::projected, &HeadroomRow::without_zone,
                               &HeadroomRow::without_broker, &HeadroomRow::now})
-        // Near the limit, the free capacity is no larger than the error of the figure.
         if (auto const now = own.*column, before = (*other).*column;
-            now && before && 2 * (100 - *now) < 100 - *before && 10 * *now >= 11 * *before)
+            now && before && is_sharply_higher(*now, *before))
             return fmt::format("{}: up to {} % instead of {} %", own.resource.title, *now, *before);
     return "";
 }

@@ -17,6 +17,7 @@
 #include "sim/random/distribution.h"
 #include "sim/random/words.h"
 #include "sim/wide.h"
+#include "tools/assess/common/fault_times.h"
 #include "tools/cli/runner/results/delays/delay_text.h"
 
 namespace odradek::cli::assess {
@@ -25,6 +26,7 @@ using namespace sim::literals;
 
 namespace {
 
+// The lengths of the runs in this file are our choices, which weigh accuracy against CPU time.
 constexpr sim::Duration usage_window = 60_s;
 // Low rates need a longer window, and make it cheap.
 constexpr sim::Duration longest_usage_window = 60_min;
@@ -260,7 +262,8 @@ std::optional<Usage> UsageRuns::measure(std::vector<std::int32_t> const& stopped
     for (std::int32_t const broker : stopped)
         scenario.timeline.push_back(broker_step(kafka::Verb::shutdown, broker, setup_.start));
     // The clients have then found the new leaders, and caught up.
-    sim::Duration const begin = setup_.start + (stopped.empty() ? 10_s : setup_.timeout + 10_s);
+    sim::Duration const begin =
+        setup_.start + (stopped.empty() ? 0_s : setup_.timeout) + timeout_margin;
     sim::Duration const last = begin + (stopped.empty() ? longest_usage_window : usage_window);
     scenario.run.duration = last + 1_s;
     Usage usage;

@@ -13,6 +13,7 @@
 #include "model/scenario/conditions/needs.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/named_subject.h"
+#include "tools/assess/common/fault_times.h"
 #include "tools/assess/explore/settings/consumer_load.h"
 #include "tools/assess/explore/space/features.h"
 #include "tools/assess/explore/space/reduction.h"
@@ -103,12 +104,14 @@ template <class Consumer>
 sim::Duration time_to_fill_polls(kafka::Scenario const& scenario, std::int32_t members,
                                  Consumer const& consumer, kafka::ConfigMap const& config)
 {
-    constexpr std::int64_t max_records = 100'000;  // Of all topics, to limit the cost of a run.
+    // Our choices, which limit the cost of a run.
+    constexpr std::int64_t max_records = 100'000;  // Of all topics.
+    constexpr sim::Duration longest_stop = 60_min;
     if (!consumer.processing || !consumer.per_record)
         return {};
     auto const broker = kafka::resolve_broker_config(scenario.run.kafka, scenario.cluster.config);
     std::vector<std::string> all;
-    sim::Duration limit = 60_min;
+    sim::Duration limit = longest_stop;
     for (auto const& [name, topic] : user_topics(scenario)) {
         all.push_back(name);
         // The headroom table covers expiry.
@@ -202,6 +205,7 @@ std::vector<Target> targets_of(TargetKind kind, kafka::Scenario const& scenario,
 
 bool is_large(kafka::Scenario const& scenario)
 {
+    // Our choices, which limit the cost of a run.
     constexpr std::int64_t max_partitions = 150;
     constexpr std::int32_t max_brokers = 12;
     constexpr std::size_t max_topics = 8;
@@ -261,7 +265,7 @@ void add_sliced_cases(Plan& plan, kafka::Scenario const& whole)
 void add_runs(RowPlan& row, std::size_t index, std::uint64_t wanted)
 {
     if (row.failure->severity == Severity::none || row.failure->severity == Severity::backlog)
-        wanted = wanted / 4;  // Only the seed varies.
+        wanted = wanted / 4;  // Our choice, because only the seed varies.
     for (std::uint64_t repetition = 0; repetition < std::max<std::uint64_t>(wanted, 2);
          ++repetition)
         for (std::size_t number = 0; number < row.cases.size(); ++number)
@@ -318,8 +322,8 @@ std::map<std::string, kafka::Topic> user_topics(kafka::Scenario const& scenario)
 
 FaultTimes fault_times(Setup const& setup)
 {
-    return {std::min(setup.session, max_session), std::min(setup.failover, 10_min), setup.lag,
-            std::min(setup.longest, 10_min + 10_s)};
+    return {std::min(setup.session, max_session), std::min(setup.failover, max_outlasted_time),
+            setup.lag, std::min(setup.longest, max_outlasted_time + timeout_margin)};
 }
 
 Plan make_plan(kafka::Scenario const& file, PlanOptions const& options)
@@ -337,7 +341,7 @@ Plan make_plan(kafka::Scenario const& file, PlanOptions const& options)
     assume_processing_times(setup);
     plan.defaults = default_timeouts(file);
     plan.times = fault_times(setup);
-    plan.times.longest = std::max(plan.times.longest, plan.defaults.longest + 10_s);
+    plan.times.longest = std::max(plan.times.longest, plan.defaults.longest + timeout_margin);
     plan.changes = setup.changes;
     report_long_timeouts(plan, file);
     for (Failure const& failure : all_failures())

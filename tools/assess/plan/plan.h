@@ -45,9 +45,12 @@ struct RowPlan {
     std::string skipped{};  // The reason why the row does not apply.
 };
 
+// Our choice: twelve runs show a harm with a rate of 25 % in 97 % of all assessments.
+inline constexpr std::uint64_t default_runs_per_row = 12;
+
 struct PlanOptions {
     std::uint64_t first_seed{1};
-    std::uint64_t runs{12};                     // The least number for a row.
+    std::uint64_t runs{default_runs_per_row};   // The least number for a row.
     std::set<std::string, std::less<>> only{};  // Names of rows; empty: all.
     std::string symptom{};                      // Of --symptom.
     bool has_ephemeral_brokers{false};          // A rolling restart replaces their disks.
@@ -61,8 +64,8 @@ struct FaultTimes {
     sim::Duration longest;
 };
 
-// They are limited, because a run cannot outlast a timeout of days.
-inline constexpr sim::Duration max_session{300'000'000'000};
+// They are limited. A failover takes two sessions.
+inline constexpr sim::Duration max_session = max_outlasted_time / 2;
 FaultTimes fault_times(Setup const& setup);
 
 // The limits come from Kafka's defaults, so that a longer timeout does not raise its own.

@@ -10,6 +10,7 @@
 #include "model/cluster/cluster.h"
 #include "model/cluster/situation.h"
 #include "sim/wide.h"
+#include "tools/assess/common/fault_times.h"
 #include "tools/assess/plan/setup.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/runner/runs/one_run.h"
@@ -20,8 +21,9 @@ using namespace sim::literals;
 
 namespace {
 
-constexpr sim::Duration probe_start = 15_s;  // The groups have their assignments.
-constexpr sim::Duration probe_length = 3_s;
+constexpr sim::Duration probe_start = cluster_startup;
+constexpr sim::Duration probe_length =
+    3_s;  // Our choice: each second has the real, costly traffic.
 // A writer that is less than 200 ms behind after 3 s at 115 % of its rate can do at least 107 %.
 constexpr std::int64_t probe_percent = 115;
 constexpr sim::Duration probe_tolerance = 200_ms;

@@ -19,12 +19,18 @@ using namespace sim::literals;
 
 namespace {
 
+// These limits are our choices. Each one keeps more real records, at the cost of time.
 constexpr std::int64_t min_scale_factor = 5;  // Less is not worth the differences.
 constexpr std::int64_t min_topic_rate = 50;   // Records per second; at least one per partition.
 constexpr std::int64_t min_client_rate = 2;   // A fault must meet the work of every producer.
 // With longer times, the chance arrival of a few records would look like a backlog.
 constexpr sim::Duration max_scaled_work = 50_ms;
-constexpr std::int64_t batch_header_room = 1000;
+constexpr std::int64_t batch_header_room = 1000;  // The header of a batch has 61 bytes.
+// Rounding to whole scaled records may waste this part of a limit on records, and on bytes.
+constexpr std::int64_t count_slack_divisor = 1000;
+constexpr std::int64_t byte_slack_divisor = 8;
+constexpr std::int64_t min_buffered_records = 16;  // A producer's buffer holds as many scaled ones.
+constexpr std::int64_t max_tail_factor = 10;  // The 99th percentile of a time, over its median.
 
 // Whole scaled records must fill `capacity`, except for `slack`.
 struct RecordContainer {
@@ -39,10 +45,13 @@ struct TopicLimits {
 
     void cap(std::int64_t factor) { most = std::min(most, factor); }
     void require(bool condition) { cap(condition ? most : 1); }
-    void add_count(std::int64_t records) { containers.push_back({records, 1, records / 1000}); }
+    void add_count(std::int64_t records)
+    {
+        containers.push_back({records, 1, records / count_slack_divisor});
+    }
     void add_bytes(std::int64_t bytes, std::int64_t record_bytes)
     {
-        containers.push_back({bytes, record_bytes, bytes / 8});
+        containers.push_back({bytes, record_bytes, bytes / byte_slack_divisor});
     }
     std::int64_t largest_up_to(std::int64_t factor) const
     {
@@ -59,7 +68,7 @@ struct TopicLimits {
 bool has_short_tail(kafka::DurationSpec const& time)
 {
     using enum kafka::DurationSpec::Kind;
-    return time.kind == lognormal ? time.p99 <= 10 * time.median
+    return time.kind == lognormal ? time.p99 <= max_tail_factor * time.median
                                   : time.kind == constant || time.kind == uniform ||
                                         time.kind == exponential || time.kind == normal;
 }
@@ -156,9 +165,10 @@ private:
         auto const config = kafka::resolve_producer_config(scenario_.run.kafka, settings);
         add_size_limit(config.max_request_size);
         add_size_limit(
-            (config.is_librdkafka ? config.librdkafka.queue_max_bytes : config.buffer_memory) / 16);
+            (config.is_librdkafka ? config.librdkafka.queue_max_bytes : config.buffer_memory) /
+            min_buffered_records);
         if (config.is_librdkafka)
-            limits_.cap(config.librdkafka.queue_max_messages / 16);
+            limits_.cap(config.librdkafka.queue_max_messages / min_buffered_records);
     }
 
     void add_producer(kafka::Workload const& workload, kafka::ProducerWorkload const& producer)

@@ -16,8 +16,11 @@ namespace odradek::cli::assess {
 
 namespace {
 
-constexpr std::int64_t max_unscaled_rate = 1000;  // Records per second, of all producers.
-// Kafka's default limits accept this size, so a control can use the same factors.
+// Records per second, of all producers. Our choice, for the CPU time: 200,000 with six groups were
+// measured at about 2 CPU seconds for each virtual second.
+constexpr std::int64_t max_unscaled_rate = 1000;
+// The defaults of `max.request.size` and `message.max.bytes`, about 1 MiB, accept this size. So a
+// control can use the same factors.
 constexpr std::int64_t max_scaled_record_bytes = 1'030'000;
 constexpr std::int64_t own_header_bytes = 70;  // Of a batch with one record.
 

@@ -10,6 +10,7 @@
 #include "model/base/words/listed.h"
 #include "model/scenario/extensions.h"
 #include "sim/wide.h"
+#include "tools/assess/common/fault_times.h"
 #include "tools/assess/common/scenario_edits.h"
 #include "tools/assess/explore/space/baseline.h"
 #include "tools/assess/explore/space/features.h"
@@ -22,7 +23,11 @@ using namespace sim::literals;
 
 namespace {
 
-constexpr sim::Duration longest_send_interval = 500_ms;
+// Our choice: a group has then joined and committed. Kafka's defaults delay the first rebalance by
+// 3 s (`group.initial.rebalance.delay.ms`), and a commit by 5 s (`auto.commit.interval.ms`).
+constexpr sim::Duration group_startup = 12_s;
+// Our choice: a tenth of light_send_interval. More records could overload a slower consumer.
+constexpr sim::Duration slow_processing = 50_ms;
 constexpr std::size_t max_listed_names = 3;
 
 // The faults then meet the cluster that the timeline leaves.
@@ -49,7 +54,7 @@ bool has_slow_consumer(kafka::Scenario const& scenario)
         kafka::DurationSpec const& time = *consumer->processing;
         sim::Duration const usual =
             std::max({time.value, time.mean, time.median, time.max.value_or(0_s)});
-        return usual == 0_s || usual > 50_ms;  // The first: its distribution has no such field.
+        return usual == 0_s || usual > slow_processing;  // 0: its distribution has no such field.
     };
     return std::ranges::any_of(scenario.workloads, [&](kafka::Workload const& workload) {
         auto const* const reader = std::get_if<kafka::ReaderWorkload>(&workload.is);
@@ -68,31 +73,35 @@ void add_missing_producers(Setup& setup, std::set<std::string> const& topics)
         return;
     setup.changes.push_back("a producer with Kafka's defaults writes to " +
                             kafka::words::listed(producer.topics, max_listed_names));
-    producer.rate = writable_rate({std::ssize(producer.topics), longest_send_interval});
+    producer.rate = writable_rate({std::ssize(producer.topics), light_send_interval});
     producer.key = {kafka::KeySpec::Gen::uniform, 1000};
-    add_assumed_producer(setup.scenario, std::move(producer), setup.start - 12_s);
+    add_assumed_producer(setup.scenario, std::move(producer), setup.start - group_startup);
 }
 
 // Kafka checks retention every five minutes, which could be during any fault, but rarely in a run.
 void check_retention_often(Setup& setup)
 {
-    constexpr std::int64_t reachable_bytes = std::int64_t{1} << 30;
+    // Our choices: a run lasts a few minutes, and a long fault then meets several checks.
+    constexpr sim::Duration unreachable_age = 5_min;
+    constexpr sim::Duration check_interval = 5_s;
     kafka::Scenario& scenario = setup.scenario;
     auto const broker = kafka::resolve_broker_config(
         scenario.run.kafka, scenario.cluster.config_of_broker(scenario.cluster.brokers.first_id));
     auto const is_reachable = [&](kafka::TopicConfig const& config) {
-        return (config.retention >= 0_s && config.retention < 5_min) ||
-               (config.retention_bytes >= 0 && config.retention_bytes < reachable_bytes);
+        return (config.retention >= 0_s && config.retention < unreachable_age) ||
+               (config.retention_bytes >= 0 && config.retention_bytes < unreachable_bytes);
     };
-    if (broker.log_retention_check_interval <= 5_s ||
+    if (broker.log_retention_check_interval <= check_interval ||
         (!is_reachable(*broker.topic) &&
          std::ranges::none_of(scenario.topics, [&](kafka::Topic const& topic) {
              return is_reachable(
                  *kafka::resolve_topic_config(scenario.run.kafka, topic.config, broker));
          })))
         return;
-    explore::set_on_all_brokers(scenario.cluster, "log.retention.check.interval.ms", "5000");
-    setup.changes.emplace_back("retention is checked every 5 s");
+    explore::set_on_all_brokers(scenario.cluster, "log.retention.check.interval.ms",
+                                std::to_string(check_interval.ms()));
+    setup.changes.push_back("retention is checked every " + std::to_string(check_interval / 1_s) +
+                            " s");
 }
 
 }  // namespace
@@ -104,20 +113,20 @@ Setup make_setup(kafka::Scenario const& file, std::set<std::string> const& targe
     explore::Baseline baseline =
         explore::make_baseline(std::move(without_chaos), explore::Traffic::full);
     explore::DetectionTimes const detection = explore::detection_times(file);
-    // A failover takes two session timeouts if the controller fails during the first.
-    sim::Duration const failover = 2 * detection.session + 6_s;
+    sim::Duration const failover = longest_failover(detection.session);
     sim::Duration const timeout = std::max(failover, kafka::guided::longest_timeout(file));
     Setup setup{.scenario = std::move(baseline.scenario),
                 .start = baseline.start - sim::Instant{},
                 .session = detection.session,
                 .failover = failover,
-                .lag = std::min(detection.partial_cut, 10_min),
+                .lag = std::min(detection.partial_cut, max_outlasted_time),
                 .timeout = timeout,
                 .longest =
-                    10_s + std::max(timeout, std::min(explore::longest_outage_bound(file), 10_min)),
+                    timeout_margin + std::max(timeout, std::min(explore::longest_outage_bound(file),
+                                                                max_outlasted_time)),
                 .changes = std::move(baseline.changes)};
-    for (kafka::Workload const& workload : file.workloads)  // A group has joined and committed.
-        setup.start = std::max(setup.start, workload.start + 12_s);
+    for (kafka::Workload const& workload : file.workloads)
+        setup.start = std::max(setup.start, workload.start + group_startup);
     // Only a checked invariant gets a cause.
     if (explore::select_invariants(setup.scenario, kafka::FindingKind::duplicates) != 0)
         setup.changes.emplace_back("duplicates count, although the file does not check for them");
@@ -142,12 +151,11 @@ void raise_low_rates(Setup& setup)
     std::vector<std::string> raised;
     for (kafka::Workload& workload : setup.scenario.workloads)
         if (auto* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is)) {
-            sim::Duration const interval = longest_send_interval / std::ssize(producer->topics);
+            sim::Duration const interval = light_send_interval / std::ssize(producer->topics);
             if (producer->rate->per / producer->rate->events / std::max(workload.count, 1) >
                 2 * interval) {
-                producer->rate =
-                    writable_rate({std::ssize(producer->topics),
-                                   longest_send_interval * std::max(workload.count, 1)});
+                producer->rate = writable_rate({std::ssize(producer->topics),
+                                                light_send_interval * std::max(workload.count, 1)});
                 raised.push_back(workload.name);
             }
         }
@@ -179,8 +187,11 @@ void assume_processing_times(Setup& setup)
         std::int64_t rate = 1;
         for (kafka::Workload const& other : setup.scenario.workloads)
             rate += record_rate(other);
-        // One member could then process all records in a quarter of its time.
-        reader->processing = kafka::DurationSpec::constant(std::min(10_ms, 250_ms / rate));
+        // Our choices: one member could process all records in a quarter of its time.
+        constexpr sim::Duration longest_time = 10_ms;
+        constexpr sim::Duration work_per_second = 250_ms;
+        reader->processing =
+            kafka::DurationSpec::constant(std::min(longest_time, work_per_second / rate));
         reader->per_record = true;
         names.push_back(workload.name);
     }
@@ -192,7 +203,7 @@ void assume_processing_times(Setup& setup)
 
 void lift_byte_rates(kafka::Scenario& scenario)
 {
-    constexpr kafka::Bandwidth ample{1'000'000'000'000};
+    constexpr kafka::Bandwidth ample{1'000'000'000'000};  // Our choice: far above any broker's.
     auto const lift = [&](kafka::DiskSettings& disk) {
         disk.bandwidth = ample;
         disk.capacity_bytes.reset();

@@ -10,6 +10,9 @@
 
 namespace odradek::cli::assess {
 
+// Our choice: faults outlast no longer time, because a run cannot outlast a timeout of days.
+inline constexpr sim::Duration max_outlasted_time{600'000'000'000};
+
 struct Setup {
     kafka::Scenario scenario;            // Its clients never stop, and it has no faults.
     sim::Duration start;                 // Faults can begin here.

@@ -9,6 +9,7 @@
 
 namespace odradek::cli::assess {
 
+// Our choice, which limits the cost of a run.
 inline constexpr std::int32_t slice_partitions = 12;
 
 // Also keeps the topics that transforms connect with `topic`.

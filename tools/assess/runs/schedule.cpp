@@ -15,12 +15,21 @@
 #include "model/scenario/selector.h"
 #include "model/scenario/units.h"
 #include "sim/random/chance.h"
+#include "tools/assess/common/fault_times.h"
+#include "tools/assess/explore/space/faults.h"
 
 namespace odradek::cli::assess {
 
 using namespace sim::literals;
 
 namespace {
+
+// These are our choices.
+constexpr sim::Duration start_range = 10_s;     // Longer than the default heartbeats and commits.
+constexpr sim::Duration restart_margin = 10_s;  // For each server of a roll, beyond its session.
+constexpr sim::Duration replacement_margin = 20_s;    // A pod must also copy its replicas.
+constexpr sim::Duration traffic_after_faults = 15_s;  // While the cluster recovers.
+constexpr sim::Duration longest_idle_time = 4 * light_send_interval;  // Of a target with work.
 
 // A write was acknowledged, or a consumer received records.
 struct ClientWork {
@@ -119,27 +128,29 @@ Schedule::Schedule(Setup const& setup, Plan const& plan, RunKey const& key)
     };
     // Half of the faults end before the cluster has noticed them.
     auto const length = [&] {
-        return 100_ms +
-               up_to(chance.one_in(site, key.row, 2) ? times.session : times.longest - 100_ms);
+        return explore::shortest_fault + up_to(chance.one_in(site, key.row, 2)
+                                                   ? times.session
+                                                   : times.longest - explore::shortest_fault);
     };
     kafka::ClusterSpec const& cluster = setup.scenario.cluster;
     std::int32_t const voters =
         cluster.zookeeper ? cluster.zookeeper->count : cluster.controllers.count;
     std::int32_t const brokers =
         setup.scenario.timeline.empty() ? cluster.brokers.initial_count() : cluster.brokers.count;
-    times_ = {{"$start", setup.start + up_to(10_s)},
+    times_ = {{"$start", setup.start + up_to(start_range)},
               {"$again", length()},
               {"$gap", up_to(times.session)},
               {"$time", key.repetition % 2 == 0 ? times.longest : length()},
               {"$backlog", std::max(case_.target.backlog, times.longest)},
               {"$failover", times.failover},
               {"$lag", times.lag},
-              {"$brokerRoll", (own.session + 10_s) * brokers},
-              {"$voterRoll", (own.session + 10_s) * voters}};
-    times_["$cut"] = std::max(times_.at("$time"), key.repetition % 2 == 0 ? times.lag + 10_s : 0_s);
+              {"$brokerRoll", (own.session + restart_margin) * brokers},
+              {"$voterRoll", (own.session + restart_margin) * voters}};
+    times_["$cut"] =
+        std::max(times_.at("$time"), key.repetition % 2 == 0 ? times.lag + timeout_margin : 0_s);
     if (case_.variant != nullptr)
         steps_ = plan.has_ephemeral_brokers && case_.variant->replaces_broker_pods
-                     ? pod_replacements(cluster, setup.session + 20_s)
+                     ? pod_replacements(cluster, setup.session + replacement_margin)
                      : std::string{case_.variant->steps};
     selectors_ = {{"$voters", cluster.zookeeper ? "zookeepers" : "controllers"},
                   {"$voter", cluster.zookeeper ? "zk:leader" : "controller:active"}};
@@ -185,8 +196,7 @@ sim::Duration Schedule::run_duration() const
     for (kafka::Node const& step : kafka::node_of(steps_).items)
         if (kafka::Member const* const length = step.member("for"))
             end = std::max(end, sum(step.member("at")->value.text) + sum(length->value.text));
-    // The traffic continues while the cluster recovers.
-    return 1_s * ((end + 15_s) / 1_s);
+    return 1_s * ((end + traffic_after_faults) / 1_s);
 }
 
 sim::Instant Schedule::delays_from() const
@@ -207,7 +217,7 @@ std::optional<std::string> Schedule::aim(kafka::Cluster& cluster)
     }
     cluster.listen_to_facts({});
     // Clients never stop, so the next record follows about as soon after the start of the fault.
-    if (!last || start() - last->time > std::max(times_.at("$time"), 2_s))
+    if (!last || start() - last->time > std::max(times_.at("$time"), longest_idle_time))
         return {};
     selectors_["$partition"] = cluster.names().partition(last->partition);
     selectors_["$target"] = to_string(aimed_term(case_.target, *last, cluster));

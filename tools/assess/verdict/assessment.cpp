@@ -127,6 +127,7 @@ void assess_file(Assessment& result, Workers& workers)
 // One weakness can hide another, so the whole assessment is repeated with the remedies.
 void verify_remedies(Assessment& result, Workers& workers)
 {
+    // Our choice, which bounds the time. After that, the fixed scenario is not reported to pass.
     constexpr int max_rounds = 6;
     for (int i = 0; i < max_rounds; ++i) {
         Assessment next{*result.fixed, result.options};

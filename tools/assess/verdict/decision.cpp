@@ -8,8 +8,27 @@ namespace odradek::cli::assess {
 
 namespace {
 
-// A control needs this many runs without a harm to show that it does not have it.
+// The sizes of the samples are our choices, which weigh a sure answer against the CPU time.
+
+// A control needs this many runs without a harm to show that it does not have it. The rate is then
+// below 3.6 %, by interval_of().
 constexpr unsigned runs_for_absence = 100;
+// With fewer hits in the file, no interval can lie above the control's, so the control does not
+// run.
+constexpr unsigned min_compared_hits = 3;
+// A control shares a harm if it has three quarters of the file's rate. Half suffices once the rate
+// is well known: with this many hits, in the last sample, and for a race.
+constexpr unsigned many_hits = 30;
+constexpr std::uint64_t early_shared_percent = 75;
+constexpr std::uint64_t shared_percent = 50;
+// Beside a failure, the comparison is repeated with the remedies. One such comparison without a
+// limit took 786 of the 1,242 runs of a table.
+constexpr std::size_t max_brief_runs = 50;
+// Only a large difference shows an exhausted resource, so few runs suffice.
+constexpr std::size_t max_exhaustion_runs = 25;
+// Our choice: a figure is excessive above this multiple of the control's worst. Twice the default
+// session timeout then passes: it delays records by 20 s instead of 11 s.
+constexpr std::int64_t excess_factor = 2;
 
 enum class Match : std::uint8_t { as_often, ever };  // When the control shares a harm.
 
@@ -21,8 +40,8 @@ bool is_clearly_more(Recurrence const& found, Recurrence const& control)
 
 Status compare_race(Counts const& counts, Control control, Match match, Decision& decision)
 {
-    constexpr unsigned max_runs = 1600;
-    for (unsigned runs = decision.recurrence.runs; runs != 0 && runs <= max_runs; runs *= 2) {
+    for (unsigned runs = decision.recurrence.runs; runs != 0 && runs <= max_compared_runs;
+         runs *= 2) {
         Recurrence const own = decision.recurrence = counts.recurrence({}, runs);
         if (own.is_rare())
             return Status::rare;
@@ -32,7 +51,7 @@ Status compare_race(Counts const& counts, Control control, Match match, Decision
             return Status::shared;
         if (is_clearly_more(own, other) && (match == Match::as_often || runs >= runs_for_absence))
             return Status::fails;
-        if (other.hits != 0 && 2 * other.hits >= own.hits)
+        if (other.hits != 0 && std::uint64_t{100} * other.hits >= shared_percent * own.hits)
             return Status::shared;
     }
     return Status::undecided;
@@ -42,9 +61,6 @@ Status compare_race(Counts const& counts, Control control, Match match, Decision
 Status compare_rows(Evidence const& evidence, Counts const& counts, Control control, Match match,
                     Decision& decision)
 {
-    constexpr unsigned few_hits = 3;
-    constexpr unsigned many_hits = 30;
-    constexpr std::size_t max_brief_runs = 50;
     // A loss fails as soon as the difference is clear: a later hit must not excuse it.
     bool const needs_absence = match == Match::ever && !evidence.is_loss;
     if (auto const same = counts.same_runs(control, match == Match::ever)) {
@@ -61,7 +77,7 @@ Status compare_rows(Evidence const& evidence, Counts const& counts, Control cont
             decision.recurrence = own;
             return Status::rare;
         }
-        if (own.hits < few_hits && !is_last && !needs_absence)
+        if (own.hits < min_compared_hits && !is_last && !needs_absence)
             continue;
         Recurrence const other = counts.recurrence(control, count);
         decision.comparison = {own, other};
@@ -69,9 +85,10 @@ Status compare_rows(Evidence const& evidence, Counts const& counts, Control cont
             return Status::shared;
         if (is_clearly_more(own, other) && (!needs_absence || count >= runs_for_absence || is_last))
             return Status::fails;
-        std::uint64_t const quarters = own.hits >= many_hits || is_last ? 2 : 3;
+        std::uint64_t const percent =
+            own.hits >= many_hits || is_last ? shared_percent : early_shared_percent;
         if (other.hits != 0 &&
-            std::uint64_t{4} * other.hits * own.runs >= quarters * own.hits * other.runs)
+            std::uint64_t{100} * other.hits * own.runs >= percent * own.hits * other.runs)
             return Status::shared;
         if (is_last || other.runs == 0)
             return Status::undecided;
@@ -102,10 +119,9 @@ Status compare_with_controls(Evidence const& evidence, Counts const& counts, Dec
     return counts.has_all_usual_settings() ? Status::shared : Status::undecided;
 }
 
-// Only a large difference counts, so few runs suffice.
 bool needs_exhaustion(Evidence evidence, Counts const& counts, Decision& decision)
 {
-    evidence.max_runs = std::min<std::size_t>(evidence.max_runs, 25);
+    evidence.max_runs = std::min(evidence.max_runs, max_exhaustion_runs);
     Decision compared = decision;
     if (!counts.differs(Control::larger_hardware) ||
         compare_rows(evidence, counts, Control::larger_hardware, Match::as_often, compared) !=
@@ -157,7 +173,7 @@ Decision decide_novelty(Evidence const& evidence, Counts const& counts)
 
 std::int64_t excess_limit(std::int64_t worst_of_control, std::int64_t floor)
 {
-    return std::max(2 * worst_of_control, floor);
+    return std::max(excess_factor * worst_of_control, floor);
 }
 
 std::optional<Decision> decide_excess(Evidence const& evidence, Counts const& counts)

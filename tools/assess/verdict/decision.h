@@ -12,6 +12,10 @@
 
 namespace odradek::cli::assess {
 
+// Our choice: a comparison that this many runs do not decide is `undecided`. The file then has at
+// least 16 hits, or its harm is rare.
+inline constexpr unsigned max_compared_runs = 8 * runs_for_rarity;
+
 enum class Status : std::uint8_t {
     fails,
     undecided,

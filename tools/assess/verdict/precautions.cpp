@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "tools/assess/verdict/remedies.h"
+
 namespace odradek::cli::assess {
 
 namespace {
@@ -43,7 +45,6 @@ std::optional<Recurrence> runs_without_loss(Trials& changed, std::vector<RunKey>
 
 std::vector<Remedy> find_precautions(Round& round, Workers& workers)
 {
-    constexpr unsigned few_hits = 3;  // Any change shifts the timing, which can hide fewer.
     Assessment const& result = round.result();
     Finding const* loss = nullptr;
     for (Finding const& finding : result.findings)
@@ -57,7 +58,7 @@ std::vector<Remedy> find_precautions(Round& round, Workers& workers)
         return loss->occurs_in(round.trials({}).sample(key));
     });
     auto const hits = static_cast<unsigned>(unharmed - runs.begin());
-    if (hits < few_hits)
+    if (hits < min_hits_for_remedy)
         return {};
     // No change helps once all copies are wiped, so each variant of the row is also tried alone.
     std::vector<std::vector<RunKey>> selections{runs};
@@ -75,9 +76,10 @@ std::vector<Remedy> find_precautions(Round& round, Workers& workers)
         Remedy remedy{{}, {}, *loss};
         remedy.finding.recurrence = round.recurrence(*loss, {}, selection);
         for (auto const& [change, trials] : tried)
-            if (auto const after = remedy.finding.recurrence.hits >= few_hits && trials->is_valid()
-                                       ? runs_without_loss(*trials, selection)
-                                       : std::nullopt) {
+            if (auto const after =
+                    remedy.finding.recurrence.hits >= min_hits_for_remedy && trials->is_valid()
+                        ? runs_without_loss(*trials, selection)
+                        : std::nullopt) {
                 remedy.changes = {change};
                 remedy.after = *after;
                 remedy.is_partial = selection.size() != runs.size();

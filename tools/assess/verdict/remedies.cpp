@@ -40,7 +40,8 @@ public:
     CureTest(Round& round, Finding const& finding, unsigned wanted_hits)
         : round_(round), finding_(finding)
     {
-        std::size_t const max_runs = std::min<std::size_t>(round.max_runs_of(finding), 200);
+        std::size_t const max_runs =
+            std::min<std::size_t>(round.max_runs_of(finding), runs_for_rarity);
         for (std::size_t count = wanted_hits; before_.hits < wanted_hits; count += count / 2 + 1) {
             runs_ = round.runs_of(finding, count);
             before_ = round.recurrence(finding, {}, runs_);
@@ -84,6 +85,8 @@ public:
 
     void treat(Finding& finding)
     {
+        // Our choice. If a change has no effect and only draws the timing anew, it loses all six
+        // hits in at most 1 of 400 cases (e to the -6).
         constexpr unsigned decisive_hits = 6;
         if (!chosen_.empty())
             attach_to_earlier_remedy(finding);
@@ -96,7 +99,9 @@ public:
 private:
     void attach_to_earlier_remedy(Finding& finding)
     {
-        CureTest const test(round_, finding, std::clamp(finding.recurrence.hits, 1U, 2U));
+        // Our choice: few, because the round with the remedies finds a harm that remains.
+        constexpr unsigned max_hits = 2;
+        CureTest const test(round_, finding, std::clamp(finding.recurrence.hits, 1U, max_hits));
         if (!test.cures(chosen_.back()))
             return;
         auto const first = std::ranges::find_if(
@@ -132,12 +137,11 @@ private:
 
     void add_remedy(Finding& finding, CureTest const& test)
     {
-        constexpr unsigned few_hits = 3;
         ChangeSet const earlier = chosen_.empty() ? ChangeSet{} : chosen_.back();
         auto const cures = [&](ChangeSet const& changes) {
             return test.cures(joined(earlier, changes));
         };
-        if (test.hits() < (is_due_to_setting(finding.harm) ? 1 : few_hits) || cures({}))
+        if (test.hits() < (is_due_to_setting(finding.harm) ? 1 : min_hits_for_remedy) || cures({}))
             return;
         ChangeSet cure;
         if (finding.exhausted.empty())

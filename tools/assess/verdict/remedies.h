@@ -5,6 +5,10 @@
 
 namespace odradek::cli::assess {
 
+// Our choice: any change shifts the timing, which alone can hide fewer hits than these. So they
+// show no remedy or precaution, unless a setting is known to cause them.
+inline constexpr unsigned min_hits_for_remedy = 3;
+
 // Fills in `remedies` and `fixed` of the round's result. Each remedy is tested together with the
 // earlier ones.
 void find_remedies(Round& round);

@@ -23,7 +23,7 @@ constexpr char const* stopped_gap = "the assessment was stopped";
 // topic of each kind, so there all equal settings change together.
 std::vector<SafeSetting> merge_repeated(std::vector<SafeSetting> const& all, bool is_reduced)
 {
-    constexpr std::size_t max_separate = 4;
+    constexpr std::size_t max_separate = 4;  // Our choice: each one costs runs, and a line.
     auto const kind_of = [](SafeSetting const& one) {
         return std::tuple{one.tier, one.key, one.value, one.replacement,
                           one.pointer.starts_with("/cluster/config")};
@@ -180,7 +180,8 @@ std::vector<RunKey> Round::runs_of(Finding const& finding, std::size_t count) co
 
 std::size_t Round::max_runs_of(Finding const& finding) const
 {
-    constexpr std::size_t max_runs = 1600;
+    // Our choices, to limit the time for runs of a whole large cluster, and for a finding that can
+    // at most be `tuning`.
     constexpr std::size_t max_costly_runs = 12;
     constexpr std::size_t max_tolerable_runs = 25;
     if (finding.cases.empty())
@@ -189,7 +190,7 @@ std::size_t Round::max_runs_of(Finding const& finding) const
         return max_tolerable_runs;
     return result_.plan.case_of({finding.row, 0, *finding.cases.begin()}).is_costly
                ? max_costly_runs
-               : max_runs;
+               : max_compared_runs;
 }
 
 Recurrence Round::recurrence(Finding const& finding, ChangeSet const& changes,
@@ -259,7 +260,7 @@ Evidence Round::evidence_of(Finding const& finding) const
     bool const needs_no_fault =
         (severity == Severity::none && harm.cause.empty()) || finding.needs_no_fault ||
         (severity == Severity::backlog && harm.cause.empty() && !is_own_limit(harm));
-    bool const is_infrequent = 2 * finding.recurrence.hits < finding.recurrence.runs;
+    bool const is_infrequent = !finding.recurrence.is_frequent();
     auto const is_related_failure = [&](Finding const& other) {
         return other.status == Status::fails &&
                (other.row == finding.row || severity == Severity::race ||

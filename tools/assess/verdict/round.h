@@ -13,7 +13,8 @@
 
 namespace odradek::cli::assess {
 
-// The control has the last one, and a remedy the first that suffices.
+// The control has the last one, and a remedy the first that suffices. Our choice: two ordinary
+// upgrades, and one so large that the resource should no longer limit anything.
 inline constexpr std::array<std::int64_t, 3> hardware_factors{2, 4, 16};
 
 class Round {

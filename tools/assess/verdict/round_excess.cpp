@@ -67,7 +67,7 @@ std::optional<Finding> Round::suspected_excess(
 // The fewest of the control's changes that bring the worst runs below the limit.
 void Round::name_settings(Finding& finding)
 {
-    constexpr std::size_t first_runs = 6;
+    constexpr std::size_t first_runs = 6;  // As in the first sample of a comparison.
     constexpr std::size_t max_listed = 3;
     std::vector<RunKey> const runs = runs_of(finding, first_runs);
     auto const cures = [&](ChangeSet const& changes) {

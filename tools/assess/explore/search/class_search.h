@@ -14,6 +14,7 @@
 namespace odradek::cli::explore {
 
 // A power loss after a segment roll has a random effect, so it is tried at this many rolls.
+// Our choice: an effect with even odds is then missed in 1 of 256 searches.
 inline constexpr unsigned roll_samples = 8;
 
 struct Coverage {

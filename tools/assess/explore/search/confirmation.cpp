@@ -10,8 +10,11 @@ namespace odradek::cli::explore {
 
 namespace {
 
+// Our choices, which limit the runs of the full scenario. A failure that they leave unconfirmed is
+// a gap of `explore`, and still a race of `assess`.
 constexpr unsigned max_reseeded_attempts = 32;
 constexpr unsigned max_race_attempts = 256;
+constexpr unsigned timer_phases = 3;  // The timings that are tried with one seed.
 
 void attempt_confirmation(Finding& finding, Faults const& faults, Subject const& full,
                           Exploration const& all)
@@ -57,7 +60,7 @@ void confirm_finding(Finding& finding, std::size_t origin, Faults const& faults,
     finding.reduced = with_faults(group.reduced.scenario, faults, all.context.space);
     // A failure can depend on the phase of a timer, so it is also tried a few seconds later.
     Moment const first = faults.front().moment;
-    unsigned samples = fails_search(finding.symptom) && !first.startup ? 3 : 1;
+    unsigned samples = fails_search(finding.symptom) && !first.startup ? timer_phases : 1;
     if (first.kind == Moment::Kind::roll)
         samples = roll_samples;
     Faults sampled = faults;
@@ -111,7 +114,7 @@ void confirm_race(Finding& finding, Exploration const& all, std::uint64_t max_ev
             !calibrate(pattern, full, context))
             continue;
         std::size_t const timings =
-            i == 0 || pattern.aim == Aim::ends_when_detected ? detection_timings : 3;
+            i == 0 || pattern.aim == Aim::ends_when_detected ? detection_timings : timer_phases;
         for (std::size_t timing = 0; timing < timings && continues(); ++timing)
             attempt_confirmation(
                 finding, aimed_timing(pattern, sample++, full.start, context.space), full, all);

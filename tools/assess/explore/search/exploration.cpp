@@ -29,7 +29,10 @@ namespace odradek::cli::explore {
 
 namespace {
 
+// Our choices, which limit the runs of the full scenario. A failure that they leave unconfirmed is
+// a gap. A finding that is only reported gets fewer.
 constexpr unsigned max_confirmation_attempts = 24;
+constexpr unsigned max_attempts_for_report = 8;
 
 void check_without_faults(Exploration& all, RunRecord run)
 {
@@ -64,8 +67,8 @@ bool add_candidate(Exploration& all, std::size_t origin, Faults const& faults,
     Finding& finding = known == all.findings.end() ? all.findings.emplace_back() : *known;
     bool const is_new_class = finding.classes.insert(origin).second;
     if (!finding.confirmed &&
-        (is_new_class ||
-         finding.attempts < max_confirmation_attempts / (fails_search(symptom) ? 1 : 3))) {
+        (is_new_class || finding.attempts < (fails_search(symptom) ? max_confirmation_attempts
+                                                                   : max_attempts_for_report))) {
         finding.symptom = finding.reduced_symptom = symptom;
         confirm_finding(finding, origin, faults, all);
     }

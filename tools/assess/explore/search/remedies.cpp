@@ -16,7 +16,8 @@ namespace odradek::cli::explore {
 
 namespace {
 
-// A complete search with more faults takes minutes.
+// Our choices: a complete search with more faults takes minutes, and each counterexample costs a
+// search. The remedy states what was not searched.
 constexpr std::size_t max_faults_to_recheck = 2;
 constexpr std::size_t max_counterexamples = 3;
 

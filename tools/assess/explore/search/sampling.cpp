@@ -57,12 +57,13 @@ bool run_samples(Subject const& reduced, std::vector<Sample> samples, Context co
 Recurrence measure_recurrence(kafka::Finding const& symptom, Faults const& faults, Subject reduced,
                               Context const& context, std::optional<unsigned> runs)
 {
-    constexpr unsigned batch = 20;
+    constexpr unsigned batch = 20;  // Our choice: the runs between two chances to stop.
     unsigned const max_runs = runs.value_or(fails_search(symptom) ? runs_for_rarity : batch);
-    constexpr unsigned enough_hits = 4;  // Twice the rate of 1 in 100, even with all runs.
+    constexpr unsigned enough_hits = 2 * runs_for_rarity / rare_one_in;  // Twice the rare rate.
     // These symptoms show early, but a client that they leave stuck would prolong every run.
+    constexpr sim::Duration max_extension = 30_s;  // Our choice: above a default failover.
     if (kafka::Run& run = reduced.scenario.run; category_of(symptom) < Category::invariant)
-        run.max_settle_extension = std::min(run.max_settle_extension, 30_s);
+        run.max_settle_extension = std::min(run.max_settle_extension, max_extension);
     std::vector<Sample> samples;
     for (std::size_t i = 0; i < max_runs + 2 * batch; ++i)  // Inconclusive runs are replaced.
         samples.push_back({random_timing(faults, i, reduced.start, context.space),

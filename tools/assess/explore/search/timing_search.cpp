@@ -16,11 +16,16 @@ using namespace sim::literals;
 
 namespace {
 
+// These numbers of runs are our choices, which weigh the chance of finding a race against the CPU
+// time. They prove nothing about rarer races.
 constexpr std::size_t timings_per_pattern = 2;
 // Shared by the patterns that provoke a near miss. The rarer one needs more.
 constexpr std::array provoking_runs{std::pair{NearMiss::uninformed_vote, 64U},
                                     std::pair{NearMiss::healthy_replica_left, 256U}};
 constexpr std::size_t runs_per_near_miss = 256;  // After it has occurred.
+constexpr std::uint64_t election_seeds = 48;
+constexpr std::uint64_t shared_fault_seeds = 192;  // If one fault can hit a voter and a replica.
+constexpr std::size_t timings_for_remedy = 32;
 
 std::uint64_t seeds_needed(Context const& context)
 {
@@ -32,7 +37,7 @@ std::uint64_t seeds_needed(Context const& context)
         std::ranges::any_of(context.space.servers, [](Server const& server) {
             return server.voter && (server.broker >= 0 || !server.rack.empty());
         });
-    return has_voters_with_brokers ? 192 : 48;
+    return has_voters_with_brokers ? shared_fault_seeds : election_seeds;
 }
 
 ControllerSeeds controller_seeds(Subject subject, Context const& context)
@@ -213,14 +218,13 @@ TimingResult search_timings(Subject const& reduced, Context const& context,
 bool has_race(Pattern const& pattern, kafka::Finding const& symptom, Subject const& reduced,
               Context const& context)
 {
-    constexpr std::size_t timings = 32;
     bool is_found = false;
     auto const visit = [&](RaceTiming const&, Faults const&, kafka::Finding const& other) {
         is_found = repeats(other, symptom) || category_of(other) == Category::loss;
         return !is_found;
     };
     TimingResult const result =
-        TimingSearch{reduced, context, visit}.run({pattern}, timings, UINT64_MAX);
+        TimingSearch{reduced, context, visit}.run({pattern}, timings_for_remedy, UINT64_MAX);
     return is_found || (result.risks_metadata && loses_metadata(symptom));
 }
 

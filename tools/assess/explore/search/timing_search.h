@@ -15,6 +15,7 @@
 
 namespace odradek::cli::explore {
 
+// Our choice: the seeds among which one with the wanted first controller is sought.
 inline constexpr std::uint64_t max_candidate_seeds = 256;
 
 struct RaceTiming {

@@ -9,6 +9,7 @@
 #include "model/base/observations/any.h"
 #include "model/causes/acceptance.h"
 #include "model/causes/detection.h"
+#include "tools/assess/common/fault_times.h"
 #include "tools/assess/explore/space/classes.h"
 #include "tools/assess/explore/space/features.h"
 #include "tools/cli/runner/results/violation_causes.h"
@@ -26,13 +27,13 @@ std::uint64_t EventCounter::events() const { return events_of_thread - start_; }
 Context default_context(kafka::Scenario const& scenario, std::shared_ptr<CampaignRunner> runner,
                         std::optional<sim::Duration> outage)
 {
-    // A failover takes two session timeouts if the controller fails during the first.
     DetectionTimes const detection = detection_times(scenario);
-    sim::Duration const failover = 2 * detection.session + 6_s;
+    sim::Duration const failover = longest_failover(detection.session);
     Context context;
     context.runner = std::move(runner);
     context.outage = {outage.value_or(failover), outage.has_value()};
-    // The phases of the heartbeat and of the expiry check shift a failover by up to this much.
+    // The phases of the heartbeat and of the expiry check shift a failover by up to this much. By
+    // default, a heartbeat takes under 2/8 of a session, and the controller checks every 1/8.
     context.outage_margin = detection.session * 3 / 8;
     FaultSpace& space = context.space;
     for (FaultKind const kind : all_fault_kinds())
@@ -41,9 +42,9 @@ Context default_context(kafka::Scenario const& scenario, std::shared_ptr<Campaig
     // Faults outlast every outage limit, or a partition that never fails over would pass.
     space.duration =
         std::max({failover, context.outage.longest, longest_outage_bound(scenario)}) + 1_s;
-    space.partial_cut_duration = std::max(space.duration, detection.partial_cut + 10_s);
+    space.partial_cut_duration = std::max(space.duration, detection.partial_cut + timeout_margin);
     space.longest_duration =
-        std::max(space.duration, kafka::guided::longest_timeout(scenario) + 10_s);
+        std::max(space.duration, kafka::guided::longest_timeout(scenario) + timeout_margin);
     return context;
 }
 
@@ -158,11 +159,13 @@ std::optional<State> Trial::await_first(Moment moment)
 {
     // Linux writes dirty pages back after 30 s, and looks for them every 5 s.
     bool const is_late = moment.kind == Moment::Kind::writeback;
-    sim::Duration const delay = is_late ? 35_s : 0_s;
+    constexpr sim::Duration first_writeback = 30_s + 5_s;
+    sim::Duration const delay = is_late ? first_writeback : 0_s;
     sim::Instant const until = sim::Instant{} + subject_.scenario.run.duration + delay;
     awaits_roll_ = moment.kind == Moment::Kind::roll;
     if (moment.kind == Moment::Kind::idle) {
-        advance_to(sim::Instant{} + client_starts(subject_).producer.value_or(0_s) - 500_ms);
+        advance_to(sim::Instant{} + client_starts(subject_).producer.value_or(0_s) -
+                   light_send_interval);
         mark(Moment::Kind::idle);
     } else if (!moment.startup) {
         advance_to(subject_.start + delay + sample_spacing * moment.sample);
@@ -257,10 +260,13 @@ void Trial::observe(kafka::check::Fact const& fact)
             first_new_offset_ = append->batch->base_offset;
     } else if (auto const* commit = get_if<kafka::HighWatermarkAdvanced>(&fact.is);
                !subject_.client_topic.empty() && is_subject(commit)) {
-        // The delay lets the coordinator's response reach its client.
+        // Our choices. In the first time, the coordinator's response reaches its client. The second
+        // exceeds the default `auto.commit.interval.ms`.
+        constexpr sim::Duration response_time = 10_ms;
+        constexpr sim::Duration next_commit = 6_s;
         if (commit->as_leader && first_new_offset_ && commit->to > *first_new_offset_) {
-            mark(Moment::Kind::acknowledgement, 10_ms);
-            mark(Moment::Kind::later, 6_s);
+            mark(Moment::Kind::acknowledgement, response_time);
+            mark(Moment::Kind::later, next_commit);
         }
     } else if (auto const* change = get_if<kafka::PartitionChanged>(&fact.is); is_subject(change)) {
         bool const is_election = state_.leader != change->leader.value;

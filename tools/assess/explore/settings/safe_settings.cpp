@@ -301,6 +301,7 @@ private:
 
     void add_producer(SettingsPlace<ConfigMap> const& place, ConfigMap const& overrides)
     {
+        // Kafka's limit for an idempotent producer: a broker remembers five of its batches.
         constexpr std::int32_t max_in_flight = 5;
         auto const config = kafka::resolve_producer_config(scenario_.run.kafka, overrides);
         auto const spelling = [&](char const* key) {

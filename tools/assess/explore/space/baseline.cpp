@@ -16,6 +16,7 @@
 #include "model/scenario/properties/condition_parts.h"
 #include "model/scenario/sections/stored_data.h"
 #include "model/scenario/verbs.h"
+#include "tools/assess/common/fault_times.h"
 #include "tools/assess/explore/space/features.h"
 
 namespace odradek::cli::explore {
@@ -64,7 +65,7 @@ void keep_clients_running(Baseline& baseline)
         auto const note = [&](char const* change) {
             baseline.changes.push_back(fmt::format("workload {} {}", workload.name, change));
         };
-        baseline.start = std::max(baseline.start, sim::Instant{} + workload.start + 5_s);
+        baseline.start = std::max(baseline.start, sim::Instant{} + workload.start + client_startup);
         auto* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is);
         if (workload.stop || (producer != nullptr && producer->records))
             note("does not stop early");
@@ -241,7 +242,7 @@ bool is_loss_invariant(std::string const& name) { return name == "lost-write" ||
 
 Baseline make_baseline(kafka::Scenario scenario, Traffic traffic)
 {
-    Baseline baseline{scenario, sim::Instant{} + 15_s, {}, {}, std::move(scenario)};
+    Baseline baseline{scenario, sim::Instant{} + cluster_startup, {}, {}, std::move(scenario)};
     remove_own_faults(baseline);
     remove_stored_data(baseline);
     keep_clients_running(baseline);
@@ -251,12 +252,16 @@ Baseline make_baseline(kafka::Scenario scenario, Traffic traffic)
     check_property_reduction(baseline);
     prepare_features(baseline, traffic);
     kafka::Run& run = baseline.scenario.run;
-    // A share group recovers only after a session and a record lock have expired.
-    sim::Duration const settle = kafka::uses_share_groups(baseline.scenario) ? 90_s : 30_s;
+    // Our choices. The first exceeds a default failover. A share group recovers only after a
+    // session (45 s by default) and a record lock (30 s) have expired.
+    constexpr sim::Duration usual_settle = 30_s;
+    constexpr sim::Duration share_settle = 90_s;
+    sim::Duration const settle =
+        kafka::uses_share_groups(baseline.scenario) ? share_settle : usual_settle;
     if (run.settle < settle)
         baseline.changes.push_back(fmt::format("the settle phase lasts {} s", settle / 1_s));
     run.settle = std::max(run.settle, settle);
-    run.duration = baseline.start - sim::Instant{} + 30_s;
+    run.duration = baseline.start - sim::Instant{} + fault_free_time;
     run.seeds = 1;
     baseline.scenario.variant.clear();
     baseline.scenario.exhibits.clear();

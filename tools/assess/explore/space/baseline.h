@@ -11,6 +11,10 @@
 
 namespace odradek::cli::explore {
 
+// Our choice: the run without faults lasts this long after all clients have started. That exceeds
+// a default failover.
+inline constexpr sim::Duration fault_free_time{30'000'000'000};
+
 struct Baseline {
     kafka::Scenario scenario;
     sim::Instant start;                // Faults can begin here: all clients are running.

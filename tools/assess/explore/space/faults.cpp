@@ -169,8 +169,10 @@ kafka::Scenario with_faults(kafka::Scenario scenario, Faults const& faults, Faul
     }
     for (kafka::Workload const& workload : scenario.workloads)
         end = std::max(end, sim::Instant{} + workload.start);
+    // Our choice: the clients work for at least 5 s after the last fault, despite the rounding.
+    constexpr sim::Duration traffic_after_faults = 6_s;
     if (!faults.empty())
-        scenario.run.duration = 1_s * ((end - sim::Instant{}) / 1_s) + 6_s;
+        scenario.run.duration = 1_s * ((end - sim::Instant{}) / 1_s) + traffic_after_faults;
     return scenario;
 }
 

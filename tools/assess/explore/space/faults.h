@@ -37,9 +37,10 @@ bool hits_consumer(FaultKind kind);
 // a record lock or the restart of a broker.
 bool is_long(FaultKind kind);
 
-// A server that restarts after this time has not lost its session.
+// Our choice: a server that restarts after this time has not lost its session.
 inline constexpr sim::Duration brief_fault{1'000'000'000};
-// Shorter than any timeout, so the timers of a restarted broker fire within its old session.
+// Our choice: shorter than any timeout, so the timers of a restarted broker fire within its old
+// session.
 inline constexpr sim::Duration shortest_fault{100'000'000};
 
 struct Server {

@@ -49,6 +49,7 @@ bool keeps_less_locally(kafka::TopicConfig const& config)
 // The reduced traffic would never fill a segment that the real traffic does.
 void accelerate_rolling(Baseline& baseline)
 {
+    // Our choice: an eighth of Kafka's default, so the user has asked for frequent rolls.
     constexpr std::int64_t small_segment_bytes = std::int64_t{128} << 20;
     kafka::Scenario& scenario = baseline.scenario;
     bool changed = false;
@@ -73,12 +74,12 @@ void accelerate_tiering(Baseline& baseline)
         auto const config = effective_config(topic, scenario);
         if (!uploads_segments(*config))
             continue;
-        topic.config["segment.ms"] = std::to_string(std::min(config->segment, 2_s).ms());
+        topic.config["segment.ms"] = std::to_string(std::min(config->segment, roll_interval).ms());
         if (config->remote_copy_lag_ms != 0)
             topic.config["remote.copy.lag.ms"] = "0";
         if (keeps_less_locally(*config))
             topic.config["local.retention.ms"] =
-                std::to_string(std::min(config->local_retention(), 2_s).ms());
+                std::to_string(std::min(config->local_retention(), roll_interval).ms());
     }
     for (char const* const key : {"remote.log.manager.task.interval.ms",
                                   "log.retention.check.interval.ms", "log.initial.task.delay.ms"})

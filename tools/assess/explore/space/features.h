@@ -26,6 +26,7 @@ void reduce_features(kafka::Scenario& reduced, Subject const& full);
 // the end of the previous one.
 bool rolls_during_search(Subject const& subject);
 bool loses_writes_at_random(kafka::Scenario const& scenario);
+// Our choice: a segment then has a few records of the reduced traffic.
 inline constexpr sim::Duration roll_interval{2'000'000'000};
 // Between the repetitions of a fault, so that each meets another roll and phase of the timers.
 inline constexpr sim::Duration sample_spacing{2'500'000'000};

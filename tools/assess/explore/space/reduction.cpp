@@ -16,7 +16,9 @@
 #include "model/scenario/named_subject.h"
 #include "model/scenario/properties/condition_parts.h"
 #include "model/scenario/reader.h"
+#include "tools/assess/common/fault_times.h"
 #include "tools/assess/common/scenario_edits.h"
+#include "tools/assess/explore/space/baseline.h"
 #include "tools/assess/explore/space/features.h"
 
 namespace odradek::cli::explore {
@@ -25,14 +27,17 @@ using namespace sim::literals;
 
 namespace {
 
-constexpr kafka::Rate reduced_rate{1, 500_ms};
+constexpr kafka::Rate reduced_rate{1, light_send_interval};
+// Our choices. The clients start before the first fault, and a transaction then takes 2 s.
+constexpr sim::Duration reduced_client_start = 5_s;
+constexpr std::int64_t max_transaction_records = 4;
 
 kafka::Workload reduce_workload(kafka::Workload workload, std::string const& topic)
 {
     // The members of a share group compete for the same partition.
     workload.count =
         kafka::share_spec_of(workload) != nullptr ? std::clamp(workload.count, 1, 2) : 1;
-    workload.start = 5_s;
+    workload.start = reduced_client_start;
     if (auto* const reader = std::get_if<kafka::ReaderWorkload>(&workload.is)) {
         reader->topics = {topic};
         reader->topic_pattern.clear();
@@ -50,7 +55,8 @@ kafka::Workload reduce_workload(kafka::Workload workload, std::string const& top
     producer.arrival = kafka::Arrival::steady;
     producer.partitioner = {};
     if (producer.config.contains("transactional.id"))
-        producer.transactions.records = std::min<std::int64_t>(producer.transactions.records, 4);
+        producer.transactions.records =
+            std::min<std::int64_t>(producer.transactions.records, max_transaction_records);
     return workload;
 }
 
@@ -110,8 +116,7 @@ kafka::ConfigMap declared_config(kafka::Scenario const& scenario, std::string co
 bool can_affect_search(kafka::Scenario const& scenario, std::string const& topic,
                        std::string const& key)
 {
-    constexpr sim::Duration longest_run = 3600_s;
-    constexpr std::int64_t most_bytes = std::int64_t{1} << 30;
+    constexpr sim::Duration longest_run = 3600_s;  // Our choice, with a wide margin.
     auto const is_reachable = [&](kafka::TopicConfig const& config) {
         auto const within = [&](sim::Duration limit) {
             return limit >= 0_s && limit < longest_run;
@@ -123,8 +128,8 @@ bool can_affect_search(kafka::Scenario const& scenario, std::string const& topic
         if (key == "segment.ms")
             return within(config.segment);
         if (key == "retention.bytes")
-            return config.retention_bytes >= 0 && config.retention_bytes < most_bytes;
-        return key != "segment.bytes" || config.segment_bytes < most_bytes;
+            return config.retention_bytes >= 0 && config.retention_bytes < unreachable_bytes;
+        return key != "segment.bytes" || config.segment_bytes < unreachable_bytes;
     };
     if (!key.starts_with("segment.") && key.find("retention.") == std::string::npos)
         return true;
@@ -204,7 +209,7 @@ void keep_transforms(Subject& reduced, Subject const& full)
         if (writes || !reads)
             continue;
         workload.count = 1;
-        workload.start = 5_s;
+        workload.start = reduced_client_start;
         transform->topics = {full.topic};
         for (std::string const& output : transform->to)
             if (reduced.outputs.insert(output).second)
@@ -216,10 +221,11 @@ void keep_transforms(Subject& reduced, Subject const& full)
 
 Subject reduce_to_partition(Subject const& full)
 {
-    sim::Duration const lead = std::min(client_starts(full).consumer_lead(), 15_s);
-    Subject reduced{full.scenario, full.topic, 0, full.replicas, sim::Instant{} + 15_s + lead};
+    sim::Duration const lead = std::min(client_starts(full).consumer_lead(), cluster_startup);
+    Subject reduced{full.scenario, full.topic, 0, full.replicas,
+                    sim::Instant{} + cluster_startup + lead};
     kafka::Scenario& scenario = reduced.scenario;
-    scenario.run.duration = 45_s + lead;
+    scenario.run.duration = cluster_startup + fault_free_time + lead;
     scenario.topics = {single_partition(full)};
     scenario.workloads.clear();
     for (auto const& [settings, workload] : distinct_clients(full.scenario, full.topic))
@@ -313,8 +319,10 @@ void remove_idle_brokers(kafka::Scenario& reduced)
     kafka::ClusterSpec& cluster = reduced.cluster;
     std::int32_t const first = cluster.brokers.first_id;
     auto const config = kafka::resolve_broker_config(reduced.run.kafka, cluster.config);
-    auto const needed = std::max<std::int32_t>({6, config.offsets_topic_replication_factor,
-                                                config.transaction_state_log_replication_factor});
+    constexpr std::int32_t min_brokers = 6;  // Our choice: two in each of three racks.
+    auto const needed =
+        std::max<std::int32_t>({min_brokers, config.offsets_topic_replication_factor,
+                                config.transaction_state_log_replication_factor});
     if (cluster.brokers.initial_count() <= needed + 2 || !cluster.broker_config.empty() ||
         kafka::uses_tiered_storage(reduced) || kafka::uses_share_groups(reduced))
         return;
@@ -435,7 +443,7 @@ void add_default_producer(Subject& subject)
     producer.key = {kafka::KeySpec::Gen::sequence, 1000};
     producer.partitioner.keys = {{0, 999, subject.partition}};
     add_assumed_producer(subject.scenario, std::move(producer),
-                         subject.start - sim::Instant{} - 5_s);
+                         subject.start - sim::Instant{} - client_startup);
 }
 
 Durability durability_of(Subject const& subject)

@@ -15,7 +15,7 @@ using namespace sim::literals;
 namespace {
 
 constexpr sim::Duration random_start_range = 30_s;  // The period of the page cache's writeback.
-constexpr sim::Duration longest_random_gap = 10_s;
+constexpr sim::Duration longest_random_gap = 10_s;  // Our choice: above a default session.
 
 // In whole milliseconds.
 sim::Duration uniform_time(sim::Words& random, sim::Duration from, sim::Duration to)

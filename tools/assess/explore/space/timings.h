@@ -57,6 +57,7 @@ std::vector<Pattern> race_patterns(Replicas const& replicas, ControllerSeeds con
 std::optional<Fault> loss_of_quorum(FaultSpace const& space);
 
 // Aim::ends_when_detected has this many timings. They lengthen the pattern's measured duration.
+// Each delay is 1.5 times the previous one, so they reach from 2 ms to about 2 s.
 inline constexpr std::size_t detection_timings = 18;
 
 Faults aimed_timing(Pattern const& pattern, std::size_t sample, sim::Instant start,
