@@ -2,11 +2,13 @@
 
 import json
 import pathlib
+import resource
+import signal
 import tempfile
 from xml.etree import ElementTree
 
 from harness import Case, main
-from launcher import case_sample
+from launcher import case_sample, odradek
 
 load_tests = case_sample
 
@@ -295,6 +297,18 @@ class Explore(Case):
         page = (self.folder / "r.html").read_text()
         self.assertIn("Data loss with 1 fault", page)
         self.assertNotIn("<b>&", page)
+
+    def test_a_full_disk_leaves_the_result_and_no_cut_file(self):
+        def limit_files():
+            signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
+            resource.setrlimit(resource.RLIMIT_FSIZE, (100, 100))
+
+        self.producer["config"] = {"acks": 1}
+        (self.folder / "shop.json").write_text(json.dumps(self.scenario))
+        done = odradek("explore", "shop.json", *ONE_CUT, "--out=out", cwd=self.folder,
+                       preexec_fn=limit_files, code=74)
+        self.assertIn("the smallest failure found has 1 fault", done.stdout)
+        self.assertEqual([*(self.folder / "out").iterdir()], [])
 
     def test_bad_input_is_refused(self):
         for option, value in (("--faults", "0"), ("--kinds", "fire"), ("--fault-duration", "0s")):
