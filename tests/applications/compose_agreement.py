@@ -13,6 +13,7 @@ from launch import toolchains
 
 NAMES = ["X_A", "X_B", "X_C", "X_D", "X_e"]
 TEXTS = ["a", "b c", "/app", "é", "x#y", "=", "{{X_A}}", "{data}", "{env:X_A}", "%X_A%", "$$x"]
+BRACES = ["{a}b", "{{a}}", "$${X_A}"]  # Compose pairs them in its own way.
 PLAIN = ["True", "no", "1.50", "010", "0x1f", "1_000", "1e3", "1234567.5", "2024-01-01", "8080"]
 ESCAPES = [r"\n", r"\t", r"\\", r"\"", r"\'", r"\$X_A", r"\q", "\n", " #"]
 SHOW = """#!/bin/sh
@@ -45,6 +46,7 @@ class Project:
         operator = self.draws.choice([":-", "-", ":+", "+"])
         references = [f"${name}.", f"${{{name}}}", f"${{{name}{operator}d e}}",
                       f"${{{name}{operator}${{{other}:-f}}}}"]
+        references.append(f"${{{name}{operator}{self.draws.choice(BRACES)}}}")
         return "".join(self.some([*TEXTS, *references * 3, *extra]))
 
     def env_file(self, names, escapes=()):

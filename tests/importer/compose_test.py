@@ -172,6 +172,13 @@ class ComposeTest(ImportTest):
             self.assertEqual(result.scenario["cluster"]["config"]["num.partitions"], partitions)
             self.assertEqual("--env-file" in result.differences, partitions == "5")
 
+    def test_the_variables_of_compose_itself_are_expanded(self):
+        for lines in ("COMPOSE_PROFILES=${SIZE:-large}", "SIZE=large\nCOMPOSE_PROFILES=x,$SIZE",
+                      'END=rge\nexport COMPOSE_PROFILES="la${END}"'):
+            with self.subTest(lines):
+                result = self.imported({"compose.yml": KRAFT, ".env": lines + "\n"})
+                self.assertEqual(result.scenario["cluster"]["brokers"]["count"], 3)
+
     def test_only_an_override_file_wins(self):
         base = with_zookeeper("confluentinc/cp-kafka:7.9.0", "KAFKA_NUM_PARTITIONS=2")
         change = "services: {kafka: {environment: {KAFKA_NUM_PARTITIONS: 5}}}"

@@ -229,7 +229,8 @@ services: { c: { depends_on: { b: { condition: service_started } }, environment:
             self.assertEqual(done.returncode == 65, is_invalid, done)
 
     def test_unsupported_forms_are_errors(self):
-        for line, code in ("ENV A=${B%x}", 65), ("ENV A=${B:?}", 65), ("COPY --parents a /", 74):
+        for line, code in (("ENV A=${B%x}", 65), ("ENV A=${B:?}", 65), ("ENV A=${B:-{x}", 65),
+                           ("ENV A=${B:=x}", 65), ("COPY --parents a /", 74)):
             self.write({"compose.yaml": ONE_SERVICE, "Dockerfile": f"FROM x\n{line}\nCMD true"})
             self.assertEqual(self.odradek("test", "compose.yaml").returncode, code, line)
 

@@ -165,7 +165,7 @@ std::string ComposeFiles::deferred_text(YamlNode const& value, std::set<std::str
             return project_name_;
         return name == "PWD" ? std::optional<std::string>{"."} : std::nullopt;
     };
-    return interpolate(value.scalar(), lookup, value.origin, unset);
+    return interpolate(value.scalar(), VariableSyntax::compose, lookup, value.origin, unset);
 }
 
 std::string ComposeFiles::without_deferred(std::string const& text, YamlNode const& place) const

@@ -108,7 +108,7 @@ private:
 
     std::string expand(std::string_view text, std::set<std::string>* unset = nullptr) const
     {
-        return expand_dockerfile_word(text, lookup_, origin_, unset);
+        return interpolate(text, VariableSyntax::dockerfile, lookup_, origin_, unset);
     }
 
     Words words(std::string_view text) const

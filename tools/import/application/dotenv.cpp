@@ -1,80 +1,11 @@
 #include "tools/import/application/dotenv.h"
 
 #include "model/base/config/values.h"
-#include "tools/import/application/interpolation.h"
-#include "tools/import/input/input_error.h"
 #include "tools/import/input/pattern.h"
-#include "tools/import/input/properties.h"
 #include "tools/import/input/secrets.h"
 #include "tools/import/yaml/field_reader.h"
 
 namespace odradek::importer {
-
-VariableLookup lookup_in_either(Environment const& first, Environment const& second)
-{
-    return [&first, &second](std::string_view name) -> std::optional<std::string> {
-        for (Environment const* const values : {&first, &second})
-            if (auto const found = values->find(std::string{name}); found != values->end())
-                return found->second;
-        return std::nullopt;
-    };
-}
-
-// The format of `docker run --env-file`. The result has the form of parse_env_file().
-static Settings parse_raw_env_file(InputFile const& file)
-{
-    static Pattern const entry(R"(\s*(?:#.*|([^\s=]+)(?:(=)(.*))?)?)");
-    Settings settings;
-    Origin origin{file.name};
-    for (std::string_view const line : kafka::split(file.text, '\n')) {
-        ++origin.line;
-        auto const parts = entry.match(line);
-        if (!parts)
-            refuse(origin, "invalid line in a raw env file", "write NAME=VALUE without spaces");
-        if ((*parts)[1].empty())
-            continue;
-        Setting& setting = settings.emplace_back(Setting{{"", origin}, std::string{(*parts)[1]}});
-        for (char const c : (*parts)[3])
-            setting.value.append(c == '$' ? 2 : 1, c);
-        if ((*parts)[2].empty())
-            setting.reason = inherited_variable;
-    }
-    return settings;
-}
-
-std::map<std::string, Origin> read_dotenv(std::string const& path, Environment const& outer,
-                                          Environment& values, UnsetReferences& unset,
-                                          DotenvReader reader)
-{
-    std::map<std::string, Origin> origins;
-    std::set<std::string> missing;
-    VariableLookup const lookup = [&](std::string_view name) {
-        if (auto const found = unset.find(std::string{name}); found != unset.end())
-            missing.insert(found->second.begin(), found->second.end());
-        return lookup_in_either(outer, values)(name);
-    };
-    std::size_t bytes = 0;
-    for (Setting const& setting :
-         path.ends_with(raw_format_suffix)
-             ? parse_raw_env_file(load_input(path.substr(0, path.rfind(':'))))
-             : parse_env_file(load_input(path).text, {path, 1}, BareNames::keep)) {
-        auto const value =
-            setting.reason == inherited_variable ? lookup(setting.key)
-            : reader == DotenvReader::program
-                ? expand_variables(setting.value, VariableSyntax::compose, lookup).text
-                : interpolate(setting.value, lookup, setting.origin, &missing);
-        if (!outer.contains(setting.key))
-            unset[setting.key] = missing;
-        missing.clear();
-        if (!value)
-            continue;
-        bytes += (values[setting.key] = *value).size();
-        origins[setting.key] = setting.origin;
-        if (bytes > std::size_t{16} << 20U)
-            refuse(setting.origin, "the variables expand to more than 16 MiB", "remove some");
-    }
-    return origins;
-}
 
 // The user and password in a URL, in Go's user:password@tcp(host), or in Oracle's user/password@.
 static std::optional<Captures> find_address_login(std::string_view value)

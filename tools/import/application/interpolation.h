@@ -1,5 +1,5 @@
-// Expands variables and splits words by the rules of Compose and of Dockerfiles. These results
-// reach programs, so any form that is not implemented is a UserError.
+// Splits words by the rules of Compose and of Dockerfiles, and defers the variables of a project's
+// .env until a test runs.
 #pragma once
 
 #include "tools/cli/host/shell_words.h"
@@ -8,20 +8,12 @@
 
 namespace odradek::importer {
 
-// For the values in Compose files and env files. An unset variable is empty, and is added to
-// `unset` unless it has a default.
-std::string interpolate(std::string_view text, VariableLookup const& lookup, Origin const& origin,
-                        std::set<std::string>* unset = nullptr);
-
 // Splits the string form of `command`. Compose ends it at the first shell operator, which sets
 // `needs_shell`.
 cli::CommandLine split_compose_command(std::string_view text, Origin const& origin);
 
 // Splits at white space outside quotes and ${...}, and changes nothing else.
 Words split_dockerfile_words(std::string_view text);
-// Removes the quotes and escapes, and expands the variables.
-std::string expand_dockerfile_word(std::string_view text, VariableLookup const& lookup,
-                                   Origin const& origin, std::set<std::string>* unset = nullptr);
 
 // Stands for a value of the project's .env, which the scenario must not contain.
 std::string deferred_variable(std::string_view name);

@@ -7,11 +7,10 @@
 #include <fmt/format.h>
 
 #include "model/base/config/values.h"
+#include "tools/import/input/env_reader.h"
 #include "tools/import/input/input_error.h"
 #include "tools/import/input/pattern.h"
-#include "tools/import/input/properties.h"
 #include "tools/import/input/secrets.h"
-#include "tools/import/input/variables.h"
 #include "tools/import/yaml/compose/compose_project.h"
 
 namespace odradek::importer {
@@ -36,31 +35,6 @@ void add_referenced_names(std::span<InputFile const> files, std::set<std::string
         for (std::string_view rest = file.text; auto const found = reference.consume(rest);)
             for (std::string_view const name : std::span(*found).subspan(1))
                 names.insert(dotted_variable_name(name));
-}
-
-// The last definition of each variable, expanded. One that cannot be expanded stays undefined.
-std::map<std::string, Setting> define_variables(Settings const& settings, Variables known)
-{
-    Variables const overrides = known;
-    std::map<std::string, Setting> defined;
-    std::size_t total_bytes = 0;
-    for (Setting setting : settings) {
-        if (overrides.contains(setting.key))
-            continue;
-        Expansion const expansion =
-            expand_variables(setting.value, VariableSyntax::compose, lookup_in(known));
-        total_bytes += expansion.text.size();
-        if (total_bytes > (std::size_t{16} << 20U))
-            refuse(setting.origin, "the variables expand to more than 16 MiB",
-                   "remove the unused ones");
-        known.erase(setting.key);
-        defined.erase(setting.key);
-        if (expansion.unresolved.empty()) {
-            known[setting.key] = setting.value = expansion.text;
-            defined[setting.key] = setting;
-        }
-    }
-    return defined;
 }
 
 Note note_on_variable(Setting const& setting, bool referenced, bool effective, bool is_of_compose)
@@ -108,6 +82,20 @@ bool is_required_variable(std::string const& name, std::span<InputFile const> ot
 }
 
 }  // namespace
+
+std::map<std::string, Setting> define_variables(Settings const& entries, Variables const& given)
+{
+    Environment values;
+    EnvDefiner definer(lookup_in(given), values, DotenvReader::importer);
+    std::map<std::string, Setting> defined;
+    for (Setting const& entry : entries)
+        if (!given.contains(entry.key) && definer.define(entry))
+            defined[entry.key] = entry;
+    std::erase_if(defined, [&](auto const& entry) { return !values.contains(entry.first); });
+    for (auto& [name, setting] : defined)
+        setting.value = values[name];
+    return defined;
+}
 
 bool is_service_env_file(InputFile const& file, std::span<InputFile const> others)
 {

@@ -1,12 +1,17 @@
 // Takes variables from the .env files among the inputs.
 #pragma once
 
+#include <map>
 #include <span>
 
 #include "tools/import/facts.h"
 #include "tools/import/input/input_file.h"
 
 namespace odradek::importer {
+
+// The last definition of each variable that is not `given`, expanded. One that cannot be expanded
+// stays undefined.
+std::map<std::string, Setting> define_variables(Settings const& entries, Variables const& given);
 
 // True if a Compose file among `others` names the file as an `env_file`.
 bool is_service_env_file(InputFile const& file, std::span<InputFile const> others);

@@ -8,9 +8,9 @@
 #include "tools/import/application/container_files.h"
 #include "tools/import/clients/client_reader.h"
 #include "tools/import/input/env_files.h"
+#include "tools/import/input/env_reader.h"
 #include "tools/import/input/formats.h"
 #include "tools/import/input/pattern.h"
-#include "tools/import/input/properties.h"
 #include "tools/import/input/secrets.h"
 #include "tools/import/yaml/compose/compose_project.h"
 #include "tools/import/yaml/compose/compose_reader.h"
@@ -55,12 +55,14 @@ std::optional<Setting> compose_variable(std::string const& name,
 {
     if (auto const value = lookup_in(options.variables)(name))
         return Setting{{*value, Origin{"--var"}}, name};
-    std::optional<Setting> last;
+    Settings entries;
     for (InputFile const& file : env_files)
-        for (Setting const& setting : parse_env_file(file.text, {file.name, 1}))
-            if (setting.key == name)
-                last = setting;
-    return last;
+        entries.append_range(parse_env_file(file.text, {file.name, 1}));
+    auto const last = std::ranges::find_last(entries, name, &Setting::key);
+    if (last.empty())
+        return std::nullopt;
+    auto const defined = define_variables(entries, options.variables);
+    return defined.contains(name) ? defined.at(name) : last.front();
 }
 
 // A bare NAME takes its value from Compose's environment, so it defines nothing in the file.

@@ -1,5 +1,6 @@
 sources += files(
   'env_files.cpp',
+  'env_reader.cpp',
   'formats.cpp',
   'implicit_files.cpp',
   'input_error.cpp',

@@ -1,4 +1,4 @@
-// Parses Java properties and .env files into settings with line numbers.
+// Parses Java properties into settings with line numbers.
 #pragma once
 
 #include <string_view>
@@ -14,14 +14,5 @@ Settings parse_properties(std::string_view text, Origin const& start);
 
 // The place for further properties in the text that has these.
 Container container_after(Settings const& properties);
-
-// A kept name without a value has `inherited_variable` as its reason.
-enum class BareNames : std::uint8_t { refuse, keep };
-inline constexpr std::string_view inherited_variable = "inherited";
-
-// Parses NAME=VALUE lines as Compose does, with optional `export`, quotes, escapes and comments.
-// Variables are not expanded. A literal dollar sign becomes "$$".
-Settings parse_env_file(std::string_view text, Origin const& start,
-                        BareNames bare_names = BareNames::refuse);
 
 }  // namespace odradek::importer

@@ -17,30 +17,36 @@ namespace odradek::importer {
 namespace {
 
 struct VariableReference {
-    std::string_view source{};  // The whole reference.
-    std::string_view name{};
+    std::string_view source{};     // The whole reference.
+    std::string_view name{};       // Empty if the reference is not closed.
     std::string_view operation{};  // As in the shell: ":-", "+" and so on.
     std::string_view argument{};
 };
 
-// The length of "${...}" with nested braces, or 0 if it is not closed.
-std::size_t braced_length(std::string_view text)
+// The length of "${...}" with nested braces, or 0 if it is not closed. Compose looks at one line,
+// skips the character after an opening brace, and falls back on the last closing brace.
+std::size_t braced_length(std::string_view text, bool is_like_compose)
 {
     int depth = 0;
-    for (std::size_t i = 1; i < text.size(); ++i) {
-        if (text[i] == '{')
+    std::size_t i = 1;
+    for (bool is_skipped = false; i < text.size() && !(is_like_compose && text[i] == '\n'); ++i) {
+        if (std::exchange(is_skipped, false))
+            continue;
+        if (text[i] == '{') {
             ++depth;
-        else if (text[i] == '}' && --depth == 0)
+            is_skipped = is_like_compose;
+        } else if (text[i] == '}' && --depth == 0) {
             return i + 1;
+        }
     }
-    return 0;
+    return is_like_compose ? text.substr(0, i).rfind('}') + 1 : 0;
 }
 
-VariableReference braced_reference(std::string_view text, VariableSyntax syntax)
+VariableReference braced_reference(std::string_view text, VariableSyntax syntax, bool is_exact)
 {
     static Pattern const shell(R"((?s)(\w+)(:?[-+?=])(.*))");
     static Pattern const provider(R"([a-z][\w-]*:(?:.*:)?([A-Za-z_][^:]*))");
-    std::size_t const length = braced_length(text);
+    std::size_t const length = braced_length(text, is_exact && syntax == VariableSyntax::compose);
     if (length == 0)
         return {text};
     std::string_view const source = text.substr(0, length);
@@ -66,22 +72,24 @@ std::string_view template_variable(std::string_view expression)
     return parts ? (*parts)[1] : expression;
 }
 
-std::optional<VariableReference> reference_at(std::string_view text, VariableSyntax syntax)
+std::optional<VariableReference> reference_at(std::string_view text, VariableSyntax syntax,
+                                              bool is_exact)
 {
     static Pattern const in_template(R"((?s)^(?:\{\{|<%=)-? @?(.*?) (?:-?(?:\}\}|%>)|$))");
     static Pattern const in_compose(R"(^\$([A-Za-z_]\w*))");
     static Pattern const in_properties(R"(^\$(?:([A-Z_][A-Z0-9_]*)\b|\(([^)]*)\)?))");
     static Pattern const in_percent_signs("^%([A-Z_]{2,}[0-9]*)%");
     if (text.starts_with("${"))
-        return braced_reference(text, syntax);
-    if (auto const parts = in_template.find(text))
+        return braced_reference(text, syntax, is_exact);
+    if (auto const parts = is_exact ? std::nullopt : in_template.find(text))
         return VariableReference{(*parts)[0], template_variable((*parts)[1])};
     if (auto const parts = in_percent_signs.find(text);
         parts && syntax == VariableSyntax::properties)
         return VariableReference{(*parts)[0], (*parts)[1]};
     if (syntax == VariableSyntax::spring)
         return {};
-    auto const parts = (syntax == VariableSyntax::compose ? in_compose : in_properties).find(text);
+    auto const parts =
+        (syntax == VariableSyntax::properties ? in_properties : in_compose).find(text);
     if (!parts)
         return {};
     return VariableReference{(*parts)[0], (*parts)[1].empty() ? parts->back() : (*parts)[1]};
@@ -89,33 +97,59 @@ std::optional<VariableReference> reference_at(std::string_view text, VariableSyn
 
 class VariableExpander {
 public:
-    VariableExpander(VariableSyntax syntax, VariableLookup const& lookup, Expansion& result)
-        : syntax_(syntax), lookup_(lookup), result_(result)
+    // With an `origin` for its errors, the expansion is exact: see interpolate().
+    VariableExpander(VariableSyntax syntax, VariableLookup const& lookup,
+                     Origin const* origin = nullptr)
+        : syntax_(syntax), lookup_(lookup), origin_(origin)
     {
     }
 
-    void expand(std::string_view text, int depth)
+    void expand(std::string_view text, int depth = 0)
     {
+        bool const has_quotes = syntax_ == VariableSyntax::dockerfile;
+        char quote = 0;
         while (!text.empty()) {
-            std::size_t length = std::min(text.find_first_of("${<%"), text.size());
+            char const c = text.front();
+            std::size_t length =
+                std::min(text.find_first_of(has_quotes ? "$\\\"'" : "${<%"), text.size());
             if (length > 0) {
-                result_.text += text.substr(0, length);
-            } else if (auto const reference = reference_at(text, syntax_)) {
+                result.text += text.substr(0, length);
+            } else if (starts_with_escape(text, quote)) {
+                result.text += text[1];
+                length = 2;
+            } else if (quote == 0 ? c == '"' || c == '\'' : c == quote) {
+                quote = quote == 0 ? c : '\0';
+            } else if (auto const reference =
+                           quote == '\'' ? std::nullopt : reference_at(text, syntax_, is_exact())) {
                 substitute(*reference, depth);
                 length = reference->source.size();
             } else {
-                result_.text += text.front();
-                length = syntax_ == VariableSyntax::compose && text.starts_with("$$") ? 2 : 1;
+                result.text += c;
             }
-            text.remove_prefix(length);
+            text.remove_prefix(std::max<std::size_t>(length, 1));
         }
+        if (quote != 0 && is_exact())
+            refuse(*origin_, "a quote is not closed", "close it");
     }
+
+    Expansion result;
+    std::set<std::string> unset;  // Only an exact expansion has these.
 
 private:
     static constexpr int max_depth = 16;
     static constexpr int max_references = 1000;
-    static constexpr std::size_t max_inserted_bytes = 1U << 16U;
+    static constexpr std::size_t max_inserted_bytes = 128U << 10U;  // Linux's for one variable.
     static constexpr std::size_t max_names = 10;
+
+    bool is_exact() const { return origin_ != nullptr; }
+
+    bool starts_with_escape(std::string_view text, char quote) const
+    {
+        if (syntax_ != VariableSyntax::dockerfile)
+            return syntax_ == VariableSyntax::compose && text.starts_with("$$");
+        return text.size() > 1 && text.front() == '\\' &&
+               (quote == 0 || (quote == '"' && text.find_first_of("\"$\\", 1) == 1));
+    }
 
     static void add_name(std::vector<std::string>& names, std::string_view reference)
     {
@@ -126,13 +160,27 @@ private:
 
     void leave_unresolved(VariableReference const& reference)
     {
-        add_name(result_.unresolved, reference.name);
-        result_.text += reference.source;
+        if (!is_exact()) {
+            add_name(result.unresolved, reference.name);
+            result.text += reference.source;
+        } else if (reference.operation.empty()) {
+            unset.insert(printable_key(reference.name));
+        } else {
+            refuse(*origin_,
+                   "the required variable " + printable_key(reference.name) + " has no value",
+                   "define it in .env, or in the file of --env-file");
+        }
     }
 
     void substitute(VariableReference const& reference, int depth)
     {
-        if (depth > max_depth || ++references_ > max_references || inserted_ > max_inserted_bytes) {
+        static Pattern const exact_form(R"((?s)\$\w+|\$\{[A-Za-z_]\w*(?::?[-+?].*)?\})");
+        if (is_exact() &&
+            (depth > max_depth || reference.name.empty() || !exact_form.matches(reference.source)))
+            refuse(*origin_, "this form of ${...} is not supported",
+                   "use ${NAME}, ${NAME:-default}, ${NAME:+text} or ${NAME:?error}");
+        if (!is_exact() && (depth > max_depth || ++references_ > max_references ||
+                            inserted_ > max_inserted_bytes)) {
             leave_unresolved(reference);
             return;
         }
@@ -141,23 +189,25 @@ private:
         if (value && value->empty() && operation.starts_with(':'))
             value.reset();
         inserted_ += value ? value->size() : 0;
+        if (is_exact() && inserted_ > max_inserted_bytes)
+            refuse(*origin_, "the value expands to more than 128 KiB", "shorten its variables");
         if (!value && (operation.empty() || operation.ends_with('?'))) {
             leave_unresolved(reference);
         } else if (!value) {
-            add_name(result_.defaulted, reference.name);
+            add_name(result.defaulted, reference.name);
             expand(operation.ends_with('+') ? "" : reference.argument, depth + 1);
         } else if (operation.ends_with('+')) {
             expand(reference.argument, depth + 1);
         } else if (syntax_ == VariableSyntax::spring) {
             expand(*value, depth + 1);
         } else {
-            result_.text += *value;
+            result.text += *value;
         }
     }
 
     VariableSyntax syntax_;
     VariableLookup const& lookup_;
-    Expansion& result_;
+    Origin const* origin_;
     int references_{0};
     std::size_t inserted_{0};
 };
@@ -193,9 +243,19 @@ Expansion expand_variables(std::string_view text, VariableSyntax syntax,
 {
     if (syntax == VariableSyntax::resolved)
         return {std::string{text}};
-    Expansion result;
-    VariableExpander(syntax, lookup, result).expand(text, 0);
-    return result;
+    VariableExpander expander(syntax, lookup);
+    expander.expand(text);
+    return std::move(expander.result);
+}
+
+std::string interpolate(std::string_view text, VariableSyntax syntax, VariableLookup const& lookup,
+                        Origin const& origin, std::set<std::string>* unset)
+{
+    VariableExpander expander(syntax, lookup, &origin);
+    expander.expand(text);
+    if (unset != nullptr)
+        unset->merge(expander.unset);
+    return std::move(expander.result.text);
 }
 
 std::string unresolved_remedy(Expansion const& expansion)

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,17 +14,18 @@
 
 namespace odradek::importer {
 
-// Each of the first three also has the template forms {{ name }} and <%= name %>.
+// For expand_variables(), the first three also have the template forms {{ name }} and <%= name %>.
 enum class VariableSyntax : std::uint8_t {
     compose,     // $A, ${A}, ${A:-x}, ${A-x}, ${A:+x}, ${A:?x}, and $$ for a dollar sign.
     properties,  // The braced forms of `compose`, $A and %AB% in upper case, $(A), and providers:
                  // ${env:A} and ${file:/path:A} both refer to the variable A.
     spring,      // ${a.b} and ${a.b:x}. The value of a variable is expanded too.
+    dockerfile,  // The forms of `compose` without $$, and the quotes and escapes of a shell word.
     resolved,    // The text has its final value, so a dollar sign is literal.
 };
 
 struct Expansion {
-    std::string text{};                     // Unresolved references remain as written.
+    std::string text{};
     std::vector<std::string> unresolved{};  // Printable names.
     std::vector<std::string> defaulted{};   // Printable names of variables whose default was used.
 };
@@ -33,9 +35,15 @@ using VariableLookup = std::function<std::optional<std::string>(std::string_view
 // A lookup that keeps a reference to `variables`.
 VariableLookup lookup_in(Variables const& variables);
 
-// Expands the text with bounded work: a cyclic or excessively nested reference stays unresolved.
+// Expands a text whose variables may be unknown. An unresolved reference remains as written. The
+// work is bounded: a cyclic or excessively nested reference stays unresolved.
 Expansion expand_variables(std::string_view text, VariableSyntax syntax,
                            VariableLookup const& lookup);
+
+// Expands a text for a program, exactly as Compose or Docker does. An unset variable is empty, and
+// is added to `unset` unless it has a default. Any form that is not implemented is a UserError.
+std::string interpolate(std::string_view text, VariableSyntax syntax, VariableLookup const& lookup,
+                        Origin const& origin, std::set<std::string>* unset = nullptr);
 
 // Says how to resolve the first of expansion.unresolved.
 std::string unresolved_remedy(Expansion const& expansion);

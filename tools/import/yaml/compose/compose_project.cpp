@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "model/base/config/values.h"
+#include "tools/import/input/env_reader.h"
 #include "tools/import/input/input_error.h"
 #include "tools/import/input/pattern.h"
 #include "tools/import/input/secrets.h"
@@ -177,19 +178,9 @@ private:
     ExpansionBudget budget_;
 };
 
-// A value of an env file can refer to the project's variables, or else to those of the service. The
-// result has its final value, in the syntax of a Compose file. An unresolved value stays as it is.
-std::string env_file_value(std::string const& written, YamlNode const& declared,
-                           Variables const& own, FieldReader const& read)
+// The final value in the syntax of a Compose file. An unresolved value stays as it is.
+std::string env_file_value(std::string const& written, Expansion const& expansion)
 {
-    Expansion const expansion =
-        expand_variables(written, VariableSyntax::compose, [&](std::string_view name) {
-            std::optional<std::string> value = read.lookup(name);
-            if (Expansion const other = read.peek(declared[name]);
-                !value && declared[name].kind == YamlNode::Kind::scalar && other.unresolved.empty())
-                value = other.text;
-            return value ? value : lookup_in(own)(name);
-        });
     if (!expansion.unresolved.empty())
         return written;
     std::string text;
@@ -204,7 +195,17 @@ void apply_env_files(YamlNode& service, ReadOptions const& options, ExpansionBud
                      FieldReader const& read)
 {
     YamlNode environment{YamlNode::Kind::map, service.origin, "environment"};
-    Variables own;
+    // A value can refer to the project's variables, or else to those of the service.
+    auto const outer = [&](std::string_view name) {
+        std::optional<std::string> value = read.lookup(name);
+        YamlNode const& declared = service["environment"][name];
+        if (Expansion const other = read.peek(declared);
+            !value && declared.kind == YamlNode::Kind::scalar && other.unresolved.empty())
+            value = other.text;
+        return value;
+    };
+    Environment own;
+    EnvDefiner definer(outer, own, DotenvReader::importer);
     for (YamlNode const& item : service["env_file"].items()) {
         std::string const path = read.peek(item["path"].otherwise(item)).text;
         for (auto const& [name, variables] : options.env_files) {
@@ -214,13 +215,13 @@ void apply_env_files(YamlNode& service, ReadOptions const& options, ExpansionBud
             read.use(item);
             YamlNode file{YamlNode::Kind::map};
             for (Setting const& variable : variables) {
-                YamlNode const& entry = file.children.emplace_back(
-                    YamlNode{YamlNode::Kind::scalar, variable.origin, variable.key,
-                             env_file_value(variable.value, service["environment"], own, read)});
-                budget.charge(entry, item.origin);
-                own.erase(entry.key);
-                if (Expansion const value = read.peek(entry); value.unresolved.empty())
-                    own[entry.key] = value.text;
+                std::optional<Expansion> const value = definer.define(variable);
+                if (!value)
+                    continue;
+                file.children.push_back(YamlNode{YamlNode::Kind::scalar, variable.origin,
+                                                 variable.key,
+                                                 env_file_value(variable.value, *value)});
+                budget.charge(file.children.back(), item.origin);
             }
             assign_paths(file);
             overlay_yaml(environment, std::move(file), OverlayRule::upper_wins, read.facts);
