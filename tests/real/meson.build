@@ -4,6 +4,7 @@ endif
 
 test_sources = []
 test_sources += files(
+  'child_process_test.cpp',
   'child_test.cpp',
   'client_commands_test.cpp',
   'client_facts_test.cpp',

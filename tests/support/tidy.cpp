@@ -239,6 +239,7 @@ std::vector<Ban> const& bans()
          {"tools/serve/transport/event_loop.cpp",  // It paces a served cluster in real time.
           "tools/programs/services/mongodb_client",  // A program, which has virtual time.
           "tools/cli/commands/serve/wrapped_suite.cpp",  // It waits for a real command's teardown.
+          "tools/cli/host/child_process.cpp",  // It waits for a real process.
           "tools/import/live/record_rates.cpp"},   // It samples a real cluster.
          "nothing waits for wall time; arm a timer in virtual time"},
         {{"float", "double"},
@@ -317,7 +318,8 @@ void check_package_homes(Source const& source, Findings& findings)
         // Process control is built on the kernel's interface, so its headers need the system's.
         if (starts_with_any(source.path,
                             {"tools/programs/supervisor/", "tools/programs/run/guard",
-                             "tools/durability/", "tests/durability/"}) &&
+                             "tools/durability/", "tests/durability/",
+                             "tools/cli/host/child_process"}) &&
             starts_with_any(include.path,
                             {"sys/", "linux/", "arpa/", "netinet/", "dirent.h", "elf.h", "grp.h",
                              "ifaddrs.h", "sched.h", "asm/", "cpuid.h"}))

@@ -1,7 +1,7 @@
 # The readers of a real cluster's files are portable. The kafka-* commands use them too.
 subdir('logs')
 if not with_real
-  sources += files('host/child.cpp', 'host/real_clock.cpp')  # `assess --base` starts git.
+  sources += files('host/child.cpp')  # `assess --base` starts git.
   subdir_done()
 endif
 

@@ -16,6 +16,7 @@ if get_option('b_sanitize') == 'none' and host_machine.system() == 'linux'
 endif
 
 sources += files(
+  'child_process.cpp',
   'cpu_time.cpp',
   'file_lock.cpp',
   'jobs.cpp',

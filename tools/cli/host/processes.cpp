@@ -11,13 +11,7 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <sys/poll.h>
-#include <sys/wait.h>
 #include <unistd.h>
-#ifdef __linux__
-#include <sys/prctl.h>
-#else
-#include <thread>
-#endif
 
 #include "tools/cli/host/scratch_directory.h"
 #include "tools/cli/host/user_error.h"
@@ -29,9 +23,9 @@ namespace {
 constexpr char partial_prefix = '+';
 int worker_response_pipe = -1;  // Set only in a worker process.
 
-[[noreturn]] void fail(char const* what)
+UserError worker_start_error(char const* problem, int error)
 {
-    throw io_error("<process>", fmt::format("{}: {}", what, std::strerror(errno)));
+    return io_error("<process>", fmt::format("{}: {}", problem, std::strerror(error)));
 }
 
 bool write_all(int file, std::string_view text)
@@ -45,32 +39,6 @@ bool write_all(int file, std::string_view text)
         text.remove_prefix(static_cast<std::size_t>(written));
     }
     return true;
-}
-
-std::string signal_name(int signal)
-{
-    for (auto const& [number, name] :
-         {std::pair{SIGSEGV, "SIGSEGV"}, std::pair{SIGABRT, "SIGABRT"}, std::pair{SIGFPE, "SIGFPE"},
-          std::pair{SIGBUS, "SIGBUS"}, std::pair{SIGILL, "SIGILL"}, std::pair{SIGKILL, "SIGKILL"},
-          std::pair{SIGXCPU, "SIGXCPU"}, std::pair{SIGTRAP, "SIGTRAP"}})
-        if (number == signal)
-            return name;
-    return fmt::format("signal {}", signal);
-}
-
-void exit_with_parent(pid_t parent)
-{
-#ifdef __linux__
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (getppid() != parent)  // It died before the call.
-        _exit(1);
-#else
-    std::thread([parent] {
-        while (getppid() == parent)
-            poll(nullptr, 0, 100);
-        _exit(1);
-    }).detach();
-#endif
 }
 
 }  // namespace
@@ -95,77 +63,55 @@ std::string end_of_file(int descriptor)
     return text;
 }
 
-std::string describe_end(int status)
-{
-    return WIFSIGNALED(status) ? fmt::format("was killed by {}", signal_name(WTERMSIG(status)))
-                               : fmt::format("exited with code {}", WEXITSTATUS(status));
-}
-
-// Who writes to a process that has ended learns it from the answer, not from a signal.
+// A write to a dead worker must fail without a signal, so that its death can be reported.
 Processes::Processes(unsigned count, Work work)
-    : work_(std::move(work)), children_(count), on_broken_pipe_(std::signal(SIGPIPE, SIG_IGN))
+    : work_(std::move(work)), workers_(count), on_broken_pipe_(std::signal(SIGPIPE, SIG_IGN))
 {
 }
 
 Processes::~Processes()
 {
     bool const interrupts_work = at_work();
-    for (Child& child : children_)
-        if (child.pid > 0) {
-            kill(child.pid, SIGKILL);
-            waitpid(child.pid, nullptr, 0);
-            close_all(child);
-        }
+    workers_.clear();
     if (interrupts_work)  // A killed worker cannot remove the files of its programs.
         remove_abandoned_scratch_directories("odradek-programs-");
     std::signal(SIGPIPE, on_broken_pipe_);
 }
 
-bool Processes::has_room() const
-{
-    return std::any_of(children_.begin(), children_.end(),
-                       [](Child const& child) { return !child.busy; });
-}
+bool Processes::has_room() const { return !std::ranges::all_of(workers_, &Worker::busy); }
 
-bool Processes::at_work() const
-{
-    return std::any_of(children_.begin(), children_.end(),
-                       [](Child const& child) { return child.busy; });
-}
+bool Processes::at_work() const { return std::ranges::any_of(workers_, &Worker::busy); }
 
 std::vector<std::string> Processes::orders() const
 {
     std::vector<std::string> orders;
-    for (Child const& child : children_)
-        if (child.busy)
-            orders.push_back(child.order);
+    for (Worker const& worker : workers_)
+        if (worker.busy)
+            orders.push_back(worker.order);
     return orders;
 }
 
 void Processes::give(std::string order)
 {
-    auto const child = std::find_if(children_.begin(), children_.end(),
-                                    [](Child const& each) { return !each.busy; });
-    child->order = std::move(order);
-    child->answer.clear();
-    // One that has died in its sleep is replaced; of a new one the answer tells what became of it.
-    if (child->pid > 0 && !write_all(child->orders, child->order + "\n"))
-        bury(*child);
-    if (child->pid <= 0) {
-        start(*child);
-        write_all(child->orders, child->order + "\n");
+    Worker& worker = *std::ranges::find(workers_, false, &Worker::busy);
+    // A worker that died while it was idle is replaced. wait() reports the death of a new one.
+    if (!worker.process || !write_all(worker.orders.number(), order + "\n")) {
+        start(worker);
+        write_all(worker.orders.number(), order + "\n");
     }
-    child->busy = true;
+    worker.order = std::move(order);
+    worker.answer.clear();
+    worker.busy = true;
 }
 
 std::vector<Processes::Done> Processes::wait(int milliseconds)
 {
     std::vector<pollfd> polled;
-    std::vector<Child*> asked;
-    for (Child& child : children_)
-        if (child.busy) {
-            polled.push_back({child.answers, POLLIN, 0});
-            asked.push_back(&child);
+    std::vector<Worker*> asked;
+    for (Worker& worker : workers_)
+        if (worker.busy) {
+            polled.push_back({worker.answers.number(), POLLIN, 0});
+            asked.push_back(&worker);
         }
     std::vector<Done> done;
     if (poll(polled.data(), polled.size(), milliseconds) <= 0)
@@ -173,18 +119,18 @@ std::vector<Processes::Done> Processes::wait(int milliseconds)
     for (std::size_t i = 0; i < asked.size(); ++i) {
         if (polled[i].revents == 0)
             continue;
-        Child& child = *asked[i];
-        if (!read_answer(child)) {
-            done.push_back(bury(child));
+        Worker& worker = *asked[i];
+        if (!read_answer(worker)) {
+            done.push_back(reap(worker));
             continue;
         }
-        for (std::size_t end = 0; (end = child.answer.find('\n')) != std::string::npos;) {
-            child.busy = child.answer.starts_with(partial_prefix);
-            std::size_t const begin = child.busy ? 1 : 0;
-            done.push_back({.order = child.order,
-                            .answer = child.answer.substr(begin, end - begin),
-                            .is_partial = child.busy});
-            child.answer.erase(0, end + 1);
+        for (std::size_t end = 0; (end = worker.answer.find('\n')) != std::string::npos;) {
+            worker.busy = worker.answer.starts_with(partial_prefix);
+            std::size_t const begin = worker.busy ? 1 : 0;
+            done.push_back({.order = worker.order,
+                            .answer = worker.answer.substr(begin, end - begin),
+                            .is_partial = worker.busy});
+            worker.answer.erase(0, end + 1);
         }
     }
     return done;
@@ -195,89 +141,62 @@ void Processes::send_partial(std::string const& line)
     write_all(worker_response_pipe, partial_prefix + line + "\n");
 }
 
-void Processes::start(Child& child)
+void Processes::start(Worker& worker)
 {
-    std::array<int, 2> orders{};
-    std::array<int, 2> answers{};
-    if (pipe(orders.data()) != 0 || pipe(answers.data()) != 0)
-        fail("cannot create a pipe to a worker process");
-    child.said = nameless_file();
-    // Programs that a worker starts must not inherit them.
-    for (int const file : {orders[0], orders[1], answers[0], answers[1]})
-        fcntl(file, F_SETFD, FD_CLOEXEC);
-    pid_t const parent = getpid();
-    std::fflush(nullptr);  // Or both would print it.
-    child.pid = fork();
-    if (child.pid < 0)
-        fail("cannot start a worker process");
-    if (child.pid == 0) {
-        exit_with_parent(parent);
-        // An end that is held here as well would keep others from noticing that it is closed.
-        for (Child& other : children_)
-            if (&other != &child)
-                close_all(other);
-        close(orders[1]);
-        close(answers[0]);
-        child.orders = orders[0];
-        child.answers = answers[1];
-        serve(child);
-    }
-    close(orders[0]);
-    close(answers[1]);
-    child.orders = orders[1];
-    child.answers = answers[0];
+    worker = {};
+    std::optional<Pipe> orders = open_pipe();
+    std::optional<Pipe> answers = orders ? open_pipe() : std::nullopt;
+    if (!orders || !answers)
+        throw worker_start_error("cannot create a pipe to a worker process", errno);
+    sim::Descriptor errors{nameless_file()};
+    ChildProcess::Started started =
+        ChildProcess::fork({.errors = errors ? errors.number() : ChildSetup::inherited},
+                           [&] { return serve(*orders, *answers); });
+    if (!started)
+        throw worker_start_error("cannot start a worker process", started.error());
+    worker = {std::move(orders->write), std::move(answers->read), std::move(errors),
+              std::move(*started)};
 }
 
-void Processes::serve(Child const& child) const
+int Processes::serve(Pipe& orders, Pipe& answers)
 {
-    // A terminal and a batch system tell all processes; the first one decides what comes of it.
+    // A terminal or a batch system signals all processes, but only the parent decides what happens.
     std::signal(SIGINT, SIG_IGN);
     std::signal(SIGTERM, SIG_IGN);
-    if (child.said >= 0)
-        dup2(child.said, STDERR_FILENO);
-    worker_response_pipe = child.answers;
-    std::FILE* const orders = fdopen(child.orders, "r");
+    // While a worker holds a copy of the parent's end of a pipe, its closing goes unnoticed.
+    workers_.clear();
+    orders.write = {};
+    answers.read = {};
+    worker_response_pipe = answers.write.number();
+    std::FILE* const input = fdopen(orders.read.number(), "r");
     std::string order;
-    for (int c = std::fgetc(orders); c != EOF; c = std::fgetc(orders)) {
+    for (int c = std::fgetc(input); c != EOF; c = std::fgetc(input)) {
         if (c != '\n') {
             order += static_cast<char>(c);
             continue;
         }
-        if (!write_all(child.answers, work_(order) + "\n"))
+        if (!write_all(worker_response_pipe, work_(order) + "\n"))
             break;
         order.clear();
     }
-    _exit(0);
+    return 0;
 }
 
-bool Processes::read_answer(Child& child)
+bool Processes::read_answer(Worker& worker)
 {
-    std::array<char, 1 << 16> buffer;
-    ssize_t const size = read(child.answers, buffer.data(), buffer.size());
+    std::array<char, 1 << 16> buffer{};
+    ssize_t const size = read(worker.answers.number(), buffer.data(), buffer.size());
     if (size > 0)
-        child.answer.append(buffer.data(), static_cast<std::size_t>(size));
+        worker.answer.append(buffer.data(), static_cast<std::size_t>(size));
     return size > 0 || (size < 0 && errno == EINTR);
 }
 
-Processes::Done Processes::bury(Child& child)
+Processes::Done Processes::reap(Worker& worker)
 {
-    int status = 0;
-    while (waitpid(child.pid, &status, 0) < 0 && errno == EINTR) {
-    }
-    Done done{child.order, {}, describe_end(status), end_of_file(child.said)};
-    close_all(child);
+    int const status = worker.process.wait();
+    Done done{worker.order, {}, describe_end(status), end_of_file(worker.errors.number())};
+    worker = {};
     return done;
-}
-
-void Processes::close_all(Child& child)
-{
-    for (int* const file : {&child.orders, &child.answers, &child.said}) {
-        if (*file >= 0)
-            close(*file);
-        *file = -1;
-    }
-    child.pid = -1;
-    child.busy = false;
 }
 
 }  // namespace odradek::cli

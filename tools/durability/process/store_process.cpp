@@ -2,10 +2,8 @@
 
 #include <cerrno>
 #include <csignal>
-#include <cstdio>
 #include <utility>
 
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -47,23 +45,24 @@ void StoreProcess::start()
 #if ODRADEK_VIRTUAL_TIME
     StoreTracer::prepare();
 #endif
-    if (use_ == Use::test)
-        std::fflush(nullptr);  // Or both processes could print it.
-    process_ = mailbox_ ? ::fork() : -1;
-    if (process_ < 0)
-        throw sim::StorageError("the plugin's process",
-                                "cannot be started: " + sim::error_text(errno));
-    if (process_ == 0) {
-        ::setpgid(0, 0);
-        if (errors_)
-            ::dup2(errors_.number(), STDERR_FILENO);
-        ::dup2(mailbox_.number(), mailbox_descriptor);
-        ::fcntl(mailbox_descriptor, F_SETFD, 0);
+    static_assert(mailbox_descriptor == cli::ChildSetup::extra_number);
+    cli::ChildSetup const setup{.group = cli::ChildSetup::Group::own,
+                                .errors = errors_ ? errors_.number() : cli::ChildSetup::inherited,
+                                .extra = mailbox_.number(),
+                                .is_signal_safe = use_ == Use::run};
+    // Unlike ChildProcess::execute(), this keeps ignoring the signals that a worker ignores.
+    auto const serve = [&] {
         if (use_ == Use::test)
             serve_store();
         ::execl("/proc/self/exe", "odradek", option.c_str(), nullptr);
-        ::_exit(1);
-    }
+        return 1;
+    };
+    cli::ChildProcess::Started started =
+        mailbox_ ? cli::ChildProcess::fork(setup, serve) : std::unexpected(errno);
+    if (!started)
+        throw sim::StorageError("the plugin's process",
+                                "cannot be started: " + sim::error_text(started.error()));
+    process_ = std::move(*started);
     // The process reports whether it is traced, and then whether it has its filter.
     auto const agrees = [&](bool resumes) {
         return await_stop(resumes) && receive_message(mailbox_.number()).header.number != 0;
@@ -71,7 +70,7 @@ void StoreProcess::start()
     [[maybe_unused]] bool const is_traced = agrees(false);
 #if ODRADEK_VIRTUAL_TIME
     if (is_traced)
-        tracer_ = std::make_unique<StoreTracer>(process_, disk_);
+        tracer_ = std::make_unique<StoreTracer>(process_.pid(), disk_);
 #endif
     if (!agrees(true))
         disk_.set_obstacle("ptrace or seccomp is not available here");
@@ -80,13 +79,13 @@ void StoreProcess::start()
 // Returns false if the process has ended.
 bool StoreProcess::await_stop(bool resumes)
 {
-    if (process_ < 0)
+    if (!process_)
         return false;
     int status = SIGKILL;
     if (!tracer_) {
         if (resumes)
-            ::kill(process_, SIGCONT);
-        while (::waitpid(process_, &status, WUNTRACED) < 0 && errno == EINTR) {
+            ::kill(process_.pid(), SIGCONT);
+        while (::waitpid(process_.pid(), &status, WUNTRACED) < 0 && errno == EINTR) {
         }
     }
 #if ODRADEK_VIRTUAL_TIME
@@ -160,18 +159,8 @@ void StoreProcess::kill()
 
 void StoreProcess::end_process()
 {
-    pid_t const group = std::exchange(process_, -1);
-    if (group < 0)
-        return;
-    ::kill(-group, SIGKILL);
+    process_.kill();
     tracer_.reset();
-#ifdef __linux__
-    constexpr int flags = __WALL;
-#else
-    constexpr int flags = 0;
-#endif
-    while (::waitpid(-group, nullptr, flags) > 0 || errno == EINTR) {
-    }
 }
 
 }  // namespace odradek::durability

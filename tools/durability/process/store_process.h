@@ -9,9 +9,8 @@
 #include <string>
 #include <string_view>
 
-#include <sys/types.h>
-
 #include "sim/storage/plugin_store.h"
+#include "tools/cli/host/child_process.h"
 #include "tools/durability/disk/observed_disk.h"
 #include "tools/durability/process/mailbox.h"
 
@@ -58,7 +57,8 @@ private:
     ObservedDisk& disk_;
     sim::Descriptor mailbox_;
     sim::Descriptor errors_;
-    pid_t process_{-1};
+    // ChildProcess waits only for exits, so await_stop() and the tracer call waitpid() for stops.
+    cli::ChildProcess process_;
     std::unique_ptr<StoreTracer> tracer_;
     std::string name_;
     bool is_reopenable_{false};

@@ -49,11 +49,7 @@ std::vector<sock_filter>& file_call_filter()
 
 void StoreTracer::prepare() { file_call_filter(); }
 
-bool StoreTracer::request_tracing()
-{
-    return ::prctl(PR_SET_PDEATHSIG, long{SIGKILL}, 0L, 0L, 0L) == 0 &&
-           ::ptrace(PTRACE_TRACEME, 0, 0L, 0L) == 0;
-}
+bool StoreTracer::request_tracing() { return ::ptrace(PTRACE_TRACEME, 0, 0L, 0L) == 0; }
 
 bool StoreTracer::install_filter()
 {

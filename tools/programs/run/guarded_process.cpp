@@ -11,21 +11,12 @@
 #include <poll.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "tools/cli/host/user_error.h"
 #include "tools/programs/run/guardian.h"
 
 namespace odradek::cli {
-
-static std::vector<char*> null_terminated_pointers(std::vector<std::string>& strings)
-{
-    std::vector<char*> pointers(strings.size() + 1);
-    for (std::size_t i = 0; i < strings.size(); ++i)
-        pointers[i] = strings[i].data();
-    return pointers;
-}
 
 // Follows the process tree, because PostgreSQL's processes leave their process group. Only Linux
 // lists a process's children.
@@ -48,42 +39,53 @@ static void signal_descendants(pid_t parent, int number)
 
 GuardedProcess::GuardedProcess(supervisor::Launch launch, std::optional<std::array<int, 3>> streams)
 {
-    auto const fail = [&](int error) {
-        throw UserError{ExitCode::io, launch.executable,
-                        "cannot be started: " + sim::error_text(error),
-                        error == ENOEXEC || error == ENOENT ? "check its #! line" : ""};
+    auto const start_error = [&](int error) {
+        return UserError{ExitCode::io, launch.executable,
+                         "cannot be started: " + sim::error_text(error),
+                         error == ENOEXEC || error == ENOENT ? "check its #! line" : ""};
     };
-    std::array<int, 2> ends{};
     std::vector<sim::Descriptor> guardian_ends;
-    auto const keep_ends = [&](int result) {
-        if (result != 0)
-            fail(errno);
-        for (int const end : ends)
-            ::fcntl(end, F_SETFD, FD_CLOEXEC);
-        guardian_ends.emplace_back(ends[1]);
-        return sim::Descriptor{ends[0]};
-    };
-    for (sim::Descriptor& output : outputs_)
-        output = keep_ends(::pipe(ends.data()));
-    control_ = keep_ends(::socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()));
-    std::vector<char*> const arguments = null_terminated_pointers(launch.arguments);
-    std::vector<char*> const environment = null_terminated_pointers(launch.environment);
-    auto const [standard_input, standard_output, standard_error] =
-        streams.value_or(std::array{-1, guardian_ends[0].number(), guardian_ends[1].number()});
-    std::optional<unsigned> user;
+    for (sim::Descriptor& output : outputs_) {
+        std::optional<Pipe> pipe = open_pipe();
+        if (!pipe)
+            throw start_error(errno);
+        output = std::move(pipe->read);
+        guardian_ends.push_back(std::move(pipe->write));
+    }
+    std::array<int, 2> sockets{};
+    if (::socketpair(AF_UNIX, SOCK_STREAM, 0, sockets.data()) != 0)
+        throw start_error(errno);
+    for (int const socket : sockets)
+        ::fcntl(socket, F_SETFD, FD_CLOEXEC);
+    control_ = sim::Descriptor{sockets[0]};
+    guardian_ends.emplace_back(sockets[1]);
+
+    std::vector<char*> const arguments = exec_array(launch.arguments);
+    std::vector<char*> const environment = exec_array(launch.environment);
+    guardian::Plan plan{
+        {launch.executable.c_str(), arguments.data(), environment.data(), launch.directory.c_str()},
+        streams.has_value()};
     if (launch.is_unprivileged && ::geteuid() == 0)
-        user = supervisor::unprivileged_user_id;
-    guardian_ = ::fork();
-    if (guardian_ < 0)
-        fail(errno);
-    if (guardian_ == 0)
-        guardian::run({launch.executable.c_str(), arguments.data(), environment.data(),
-                       launch.directory.c_str(), standard_input, standard_output, standard_error,
-                       guardian_ends[2].number(), user, streams.has_value()});
+        plan.program.user = supervisor::unprivileged_user_id;
+    auto const [input, output, errors] =
+        streams.value_or(std::array{-1, guardian_ends[0].number(), guardian_ends[1].number()});
+    ChildProcess::Started started =
+        ChildProcess::fork({.group = ChildSetup::Group::own_session,
+                            .outlives_parent = true,
+                            .input = input < 0 ? ChildSetup::null_device : input,
+                            .output = output,
+                            .errors = errors,
+                            .extra = sockets[1],
+                            .closes_other_descriptors = true,
+                            .is_signal_safe = true},
+                           [&plan] { return guardian::run(plan); });
+    if (!started)
+        throw start_error(started.error());
+    guardian_ = std::move(*started);
     guardian_ends.clear();
     if (int const error = receive_reply(); error > 0) {
         kill();
-        fail(error);
+        throw start_error(error);
     }
 }
 
@@ -102,18 +104,16 @@ void GuardedProcess::signal(int number)
     auto const byte = static_cast<unsigned char>(number);
     if (!status_ && ::send(control_.number(), &byte, 1, MSG_NOSIGNAL) == 1)
         receive_reply();
-    if (!status_ && (number == SIGSTOP || number == SIGCONT))
-        signal_descendants(guardian_, number);
+    if (!status_ && guardian_ && (number == SIGSTOP || number == SIGCONT))
+        signal_descendants(guardian_.pid(), number);
 }
 
 void GuardedProcess::kill()
 {
-    if (guardian_ < 0)
+    if (!guardian_)
         return;
     ::shutdown(control_.number(), SHUT_WR);
-    while (::waitpid(guardian_, nullptr, 0) < 0 && errno == EINTR) {
-    }
-    guardian_ = -1;
+    guardian_.wait();
 }
 
 std::string GuardedProcess::read(OutputStream stream)

@@ -6,9 +6,7 @@
 #include <optional>
 #include <string>
 
-#include <sys/types.h>
-
-#include "sim/storage/posix_directory.h"
+#include "tools/cli/host/child_process.h"
 #include "tools/programs/run/output_stream.h"
 #include "tools/programs/supervisor/supervisor.h"
 
@@ -38,7 +36,7 @@ public:
 private:
     int receive_reply();
 
-    pid_t guardian_{-1};
+    ChildProcess guardian_;
     sim::Descriptor control_;
     std::array<sim::Descriptor, 2> outputs_;  // By OutputStream.
     std::optional<int> status_;

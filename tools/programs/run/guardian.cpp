@@ -2,14 +2,12 @@
 #include "tools/programs/run/guardian.h"
 
 #include <array>
-#include <cerrno>
 #include <charconv>
 #include <csignal>
 #include <cstring>
 
 #include <dirent.h>
 #include <fcntl.h>
-#include <grp.h>
 #include <poll.h>
 #include <sys/select.h>
 #include <sys/wait.h>
@@ -23,85 +21,11 @@ namespace odradek::cli::guardian {
 
 namespace {
 
-constexpr int guardian_socket = 3;
+constexpr int guardian_socket = ChildSetup::extra_number;
 
-void send_guardian_reply(Reply const& reply, int socket = guardian_socket)
+void send_guardian_reply(Reply const& reply)
 {
-    [[maybe_unused]] ssize_t const written = ::write(socket, &reply, sizeof reply);
-}
-
-[[noreturn]] void report_failed_start(int socket)
-{
-    send_guardian_reply({Reply::Kind::done, errno}, socket);
-    ::_exit(127);
-}
-
-// Inherited descriptors would keep Odradek's connections and other guardians' sockets open.
-void close_inherited_descriptors()
-{
-#ifdef SYS_close_range
-    if (::syscall(SYS_close_range, guardian_socket + 1, ~0U, 0) == 0)
-        return;
-#endif
-    constexpr long highest = 1 << 20;  // Some containers have a limit of a billion.
-    long const limit = ::sysconf(_SC_OPEN_MAX);
-    for (int number = guardian_socket + 1; number != limit && number < highest; ++number)
-        ::close(number);
-}
-
-void arrange_guardian_descriptors(Plan const& plan)
-{
-    std::array sources{plan.standard_input < 0 ? ::open("/dev/null", O_RDONLY)
-                                               : plan.standard_input,
-                       plan.standard_output, plan.standard_error, plan.control};
-    for (int& source : sources) {  // A source may have the number of a target.
-        source = source < 0 ? source : ::fcntl(source, F_DUPFD, guardian_socket + 1);
-        if (source < 0)
-            report_failed_start(plan.control);
-    }
-    int target = 0;
-    for (int const source : sources)
-        ::dup2(source, target++);
-    close_inherited_descriptors();
-    ::fcntl(guardian_socket, F_SETFD, FD_CLOEXEC);
-}
-
-[[noreturn]] void execute_guarded_program(Plan const& plan, int failure_pipe)
-{
-    ::setpgid(0, 0);
-    if (plan.user &&
-        (::setgroups(0, nullptr) != 0 || ::setgid(*plan.user) != 0 || ::setuid(*plan.user) != 0))
-        report_failed_start(failure_pipe);
-#ifdef __linux__
-    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-#endif
-    for (int number = 1; number < NSIG; ++number)  // Sweep workers ignore SIGTERM.
-        std::signal(number, SIG_DFL);
-    sigset_t none;
-    sigemptyset(&none);
-    ::sigprocmask(SIG_SETMASK, &none, nullptr);
-    if (::chdir(plan.directory) == 0)
-        ::execve(plan.executable, plan.arguments, plan.environment);
-    report_failed_start(failure_pipe);
-}
-
-pid_t start_guarded_program(Plan const& plan)
-{
-    std::array<int, 2> failure{};
-    if (::pipe(failure.data()) != 0)
-        report_failed_start(guardian_socket);
-    for (int const end : failure)
-        ::fcntl(end, F_SETFD, FD_CLOEXEC);
-    pid_t const program = ::fork();
-    if (program < 0)
-        report_failed_start(guardian_socket);
-    if (program == 0)
-        execute_guarded_program(plan, failure[1]);
-    ::close(failure[1]);
-    Reply reply;  // A successful execve() closes the pipe and leaves this unchanged.
-    [[maybe_unused]] ssize_t const size = ::read(failure[0], &reply, sizeof reply);
-    send_guardian_reply(reply);
-    return program;
+    [[maybe_unused]] ssize_t const written = ::write(guardian_socket, &reply, sizeof reply);
 }
 
 // Returns the ID of a child in one of the `states`, 0 if there is none, or -1 if no child matches.
@@ -215,14 +139,13 @@ int end_guarded_program(pid_t program, bool awaits_group)
 
 }  // namespace
 
-void run(Plan const& plan)
+int run(Plan const& plan)
 {
     // The guardian must outlive signals that are aimed at Odradek's process group, terminal or
     // name.
     sigset_t all;
     sigfillset(&all);
     ::sigprocmask(SIG_SETMASK, &all, nullptr);
-    ::setsid();
 #ifdef __linux__
     ::prctl(PR_SET_NAME, "guardian");
     ::prctl(PR_SET_CHILD_SUBREAPER, 1);
@@ -230,15 +153,19 @@ void run(Plan const& plan)
     struct sigaction wake{};
     wake.sa_handler = [](int) {};
     ::sigaction(SIGCHLD, &wake, nullptr);
-    arrange_guardian_descriptors(plan);
-    pid_t const program = start_guarded_program(plan);
+    ChildProcess::Started started =
+        ChildProcess::execute({.group = ChildSetup::Group::own}, plan.program);
+    send_guardian_reply({Reply::Kind::done, started.error_or(0)});
+    if (!started)
+        return 127;
+    pid_t const program = started->release();
     bool const was_signalled = watch_guarded_program(program, plan.is_foreground);
     send_guardian_reply(
         {Reply::Kind::exited, end_guarded_program(program, was_signalled && plan.is_foreground)});
     // Closing the socket with an unread signal could discard the reply.
     for (char ignored = 0; ::read(guardian_socket, &ignored, 1) == 1;) {
     }
-    ::_exit(0);
+    return 0;
 }
 
 }  // namespace odradek::cli::guardian

@@ -2,25 +2,21 @@
 // its descendants when its control socket closes, which also happens if Odradek is killed.
 //
 // Each byte on that socket is the number of a signal for the program.
+//
+// ChildProcess starts both processes. The guardian waits for the program by itself, because it also
+// adopts and reaps the program's orphans.
 #pragma once
 
 #include <cstdint>
-#include <optional>
+
+#include "tools/cli/host/child_process.h"
 
 namespace odradek::cli::guardian {
 
 // The program to start. It is prepared before fork(), because afterwards another thread's lock may
 // block any allocation.
 struct Plan {
-    char const* executable;
-    char* const* arguments;
-    char* const* environment;
-    char const* directory;
-    int standard_input;  // -1: /dev/null.
-    int standard_output;
-    int standard_error;
-    int control;
-    std::optional<unsigned> user;  // The user ID to switch to, which is also the group ID.
+    ChildProgram program;
     // As in a terminal, each signal goes to the whole process group. After one, the program counts
     // as running until that group is empty, because a shell exits before its children's teardown.
     bool is_foreground;
@@ -36,7 +32,8 @@ struct Reply {
     std::int32_t value{0};
 };
 
-// Call it in the child of fork().
-[[noreturn]] void run(Plan const& plan);
+// The main function of the guardian. The program gets its standard streams. Its only other
+// descriptor must be the control socket, as ChildSetup::extra.
+int run(Plan const& plan);
 
 }  // namespace odradek::cli::guardian

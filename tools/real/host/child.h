@@ -1,14 +1,14 @@
-// A child process. The destructor kills it, and so does the kernel if this process is killed.
+// A command with a log file and optional pipes, in a ChildProcess.
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "sim/time.h"
+#include "tools/cli/host/child_process.h"
 
 namespace odradek::cli {
 
-class Child {
+class Child : public ChildProcess {
 public:
     struct Plan {
         std::vector<std::string> command;  // The program's name is looked up in PATH.
@@ -22,33 +22,18 @@ public:
     // main thread: the kernel kills a child when the thread that started it exits. Throws UserError
     // (74) on failure.
     explicit Child(Plan const& plan);
-    ~Child();  // Kills the process group.
-    Child(Child&& other) noexcept;
-    Child& operator=(Child&& other) noexcept;
-    Child(Child const&) = delete;
-    Child& operator=(Child const&) = delete;
-
-    int pid() const { return pid_; }
-    bool is_running();
-    int exit_code();          // After the exit: the exit status, or 128 plus the signal number.
-    void signal(int number);  // Signals the whole process group.
-    // Sends SIGTERM, and kills the child if it still runs after `timeout`.
-    void end(sim::Duration timeout);
-    bool wait(sim::Duration timeout);  // Returns whether the child has exited.
+    ~Child() { kill(); }  // Before its stdin closes, which it could take for a request to stop.
+    Child(Child&&) = default;
+    Child& operator=(Child&&) = default;
 
     // With Plan::piped, the pipes to the child's stdin and from its stdout.
-    int in() const { return in_; }
-    int out() const { return out_; }
-    void close_in();  // The child reads end of file.
+    int in() const { return in_.number(); }
+    int out() const { return out_.number(); }
+    void close_in() { in_ = {}; }  // The child reads end of file.
 
 private:
-    void kill_and_close();
-
-    int pid_{-1};
-    bool ended_{true};
-    int status_{0};
-    int in_{-1};
-    int out_{-1};
+    sim::Descriptor in_;
+    sim::Descriptor out_;
 };
 
 }  // namespace odradek::cli

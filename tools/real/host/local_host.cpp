@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <csignal>
 #include <ctime>
 #include <utility>
 
@@ -23,11 +22,7 @@ public:
 
     bool is_running() override { return child_.is_running(); }
     void signal(int number) override { child_.signal(number); }
-    void kill() override
-    {
-        child_.signal(SIGKILL);
-        child_.wait(sim::Duration::forever());
-    }
+    void kill() override { child_.kill(); }
     void write(std::string_view bytes) override
     {
         while (!bytes.empty()) {

@@ -5,12 +5,9 @@
 #include <cstdlib>
 #include <string_view>
 
-#include <fcntl.h>
-#include <spawn.h>
 #include <unistd.h>
 
-// POSIX does not require any header to declare this variable.
-extern char** environ;  // NOLINT(readability-redundant-declaration): not every system lacks one.
+#include "tools/cli/host/child_process.h"
 
 namespace odradek::lessons {
 
@@ -53,18 +50,14 @@ bool has_browser()
 
 bool open_in_browser(std::string const& address)
 {
-    posix_spawn_file_actions_t redirections{};
-    posix_spawn_file_actions_init(&redirections);
-    for (int const stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
-        posix_spawn_file_actions_addopen(&redirections, stream, "/dev/null", O_RDWR, 0);
-    std::string program = opener;
-    std::string url = address;
-    std::array<char*, 3> arguments{program.data(), url.data(), nullptr};
-    pid_t child = 0;
-    int const failed =
-        posix_spawnp(&child, opener, &redirections, nullptr, arguments.data(), environ);
-    posix_spawn_file_actions_destroy(&redirections);
-    return failed == 0;
+    constexpr int none = cli::ChildSetup::null_device;
+    std::array<std::string, 2> command{opener, address};
+    cli::ChildProcess::Started started = cli::ChildProcess::execute(
+        {.outlives_parent = true, .input = none, .output = none, .errors = none},
+        {opener, cli::exec_array(command).data()});
+    if (started)
+        started->release();
+    return started.has_value();
 }
 
 }  // namespace odradek::lessons

@@ -1,11 +1,9 @@
 #include "tools/cli/commands/serve/other_clusters.h"
 
-#include <array>
 #include <cerrno>
 #include <cstdio>
 #include <utility>
 
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -16,17 +14,6 @@
 namespace odradek::cli {
 
 namespace {
-
-// The read end and the write end. The wrapped command inherits neither.
-std::array<sim::Descriptor, 2> open_cluster_pipe()
-{
-    std::array<int, 2> ends{};
-    if (::pipe(ends.data()) != 0)
-        throw io_error("", "cannot create a pipe", {errno, std::generic_category()});
-    for (int const end : ends)
-        ::fcntl(end, F_SETFD, FD_CLOEXEC);
-    return {sim::Descriptor{ends[0]}, sim::Descriptor{ends[1]}};
-}
 
 // Reads up to `terminator`, or to the end.
 std::string read_cluster_output(sim::Descriptor const& from, char terminator)
@@ -42,9 +29,7 @@ std::string read_cluster_output(sim::Descriptor const& from, char terminator)
     }
 }
 
-// It does not return, because the destructors further up would remove the parent's files.
-[[noreturn]] void run_cluster_process(ClusterLaunch const& launch,
-                                      OtherClusters::Serve const& serve)
+int run_cluster_process(ClusterLaunch const& launch, OtherClusters::Serve const& serve)
 {
     ExitCode code = ExitCode::internal;
     std::string problem;
@@ -62,15 +47,20 @@ std::string read_cluster_output(sim::Descriptor const& from, char terminator)
         std::fputs(("odradek: " + sim::one_line(launch.name + ": " + problem) + "\n").c_str(),
                    stderr);
     std::fflush(nullptr);
-    ::_exit(static_cast<int>(code));
+    return static_cast<int>(code);
 }
 
 }  // namespace
 
 OtherClusters::OtherClusters(std::span<ClusterLaunch const> launches, Serve const& serve)
 {
-    for (ClusterLaunch const& launch : launches)
-        start(launch, serve);
+    try {
+        for (ClusterLaunch const& launch : launches)
+            start(launch, serve);
+    } catch (...) {
+        finish();  // A killed cluster could not remove its files.
+        throw;
+    }
     for (Child& child : children_) {
         child.addresses = read_cluster_output(child.output, '\n');
         if (!child.addresses.empty())
@@ -83,23 +73,25 @@ OtherClusters::OtherClusters(std::span<ClusterLaunch const> launches, Serve cons
 
 void OtherClusters::start(ClusterLaunch const& launch, Serve const& serve)
 {
-    auto input = open_cluster_pipe();
-    auto output = open_cluster_pipe();
-    std::fflush(nullptr);
-    pid_t const process = ::fork();
-    if (process < 0)
-        throw io_error("", "cannot start a process", {errno, std::generic_category()});
-    if (process != 0) {
-        children_.push_back({launch.name, process, std::move(input[1]), std::move(output[0])});
-        return;
-    }
-    ::setsid();  // After Ctrl-C, the command's teardown still needs this cluster.
-    children_.clear();
-    input[1] = {};
-    output[0] = {};
-    ::dup2(input[0].number(), STDIN_FILENO);
-    ::dup2(output[1].number(), STDOUT_FILENO);
-    run_cluster_process(launch, serve);
+    std::optional<Pipe> input = open_pipe();
+    std::optional<Pipe> output = input ? open_pipe() : std::nullopt;
+    if (!input || !output)
+        throw io_error("", "cannot create a pipe", {errno, std::generic_category()});
+    // After Ctrl-C, the command's teardown still needs this cluster.
+    ChildSetup const setup{.group = ChildSetup::Group::own_session,
+                           .outlives_parent = true,
+                           .input = input->read.number(),
+                           .output = output->write.number()};
+    ChildProcess::Started started = ChildProcess::fork(setup, [&] {
+        children_.clear();
+        input.reset();
+        output.reset();
+        return run_cluster_process(launch, serve);
+    });
+    if (!started)
+        throw io_error("", "cannot start a process", {started.error(), std::generic_category()});
+    children_.push_back(
+        {launch.name, std::move(*started), std::move(input->write), std::move(output->read)});
 }
 
 void OtherClusters::request_stop()
@@ -112,17 +104,12 @@ void OtherClusters::finish()
 {
     request_stop();
     for (Child& child : children_) {
-        if (child.process < 0)
+        if (!child.process)
             continue;
         std::string const requests = read_cluster_output(child.output, '\n');
         child.has_served_requests = !requests.empty() && requests != "0";
         child.result = read_cluster_output(child.output, '\0');
-        int status = 0;
-        pid_t const process = std::exchange(child.process, -1);
-        pid_t ended = 0;
-        while ((ended = ::waitpid(process, &status, 0)) < 0 && errno == EINTR) {
-        }
-        if (ended == process && WIFEXITED(status))
+        if (int const status = child.process.wait(); WIFEXITED(status))
             child.code = static_cast<ExitCode>(WEXITSTATUS(status));
     }
 }

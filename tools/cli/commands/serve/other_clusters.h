@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/storage/posix_directory.h"
 #include "tools/cli/commands/serve/served_scenario.h"
+#include "tools/cli/host/child_process.h"
 #include "tools/cli/host/exit_code.h"
 
 namespace odradek::cli {
@@ -21,7 +21,7 @@ public:
 
     struct Child {
         std::string name;
-        int process{-1};  // Its ID.
+        ChildProcess process{};
         sim::Descriptor input{};
         sim::Descriptor output{};
         std::string addresses{};  // As JSON.

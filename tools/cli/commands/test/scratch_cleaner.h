@@ -2,7 +2,7 @@
 // second Ctrl-C. A signal handler cannot do that, because the workers are still using them.
 #pragma once
 
-#include "sim/storage/posix_directory.h"
+#include "tools/cli/host/child_process.h"
 
 namespace odradek::cli {
 
@@ -10,13 +10,10 @@ namespace odradek::cli {
 class ScratchCleaner {
 public:
     ScratchCleaner();
-    ~ScratchCleaner();
-    ScratchCleaner(ScratchCleaner const&) = delete;
-    ScratchCleaner& operator=(ScratchCleaner const&) = delete;
 
 private:
-    int child_{-1};
     sim::Descriptor pipe_;  // The workers inherit it, so it closes when the last one has ended.
+    ChildProcess child_;    // It is killed before the pipe closes.
 };
 
 }  // namespace odradek::cli

@@ -1,4 +1,6 @@
-// Creates the first process of a program.
+// Creates the first process of a program. It cannot use cli::ChildProcess, which returns only after
+// execve(): this child must wait until its parent has attached to it, and then stops in that call.
+// From then on, the supervisor consumes all of its wait statuses.
 #pragma once
 
 #include <vector>
