@@ -77,8 +77,8 @@ std::vector<LayeredFolder> const& layered_folders()
             {"bench", "cli/app", "compile", "integrations", "scripts"}}},
         {"tools/durability/", {{"disk"}, {"process"}, {"observed_store"}}},
         {"tools/cli/runner/", {
-            {"options"}, {"runs"}, {"folders"}, {"loading"}, {"results"},
-            {"campaign", "shrinking", "trials"}}},
+            {"options"}, {"runs"}, {"folders"}, {"loading"}, {"results"}, {"execution"}, {"trials"},
+            {"campaign", "shrinking"}}},
         {"tools/real/", {
             {"relay"}, {"host"}, {"workloads"}, {"logs"}, {"servers"}, {"measurement"}, {"verdict"},
             {"timeline", "unsupported", "real_folder"}, {"virtual"}, {"real_run"},

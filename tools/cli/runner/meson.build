@@ -1,4 +1,5 @@
 subdir('campaign')
+subdir('execution')
 subdir('folders')
 subdir('loading')
 subdir('options')

@@ -165,7 +165,7 @@ static ExitCode risk(RiskArguments const& original)
     risks.file = arguments.files.front();
     risks.scenario = &*file;
     risks.settings = scenario_options_text(arguments);
-    risks.grid = knobs.empty() ? default_risk_grid(*file) : every_combination(knobs, *file);
+    risks.grid = knobs.empty() ? default_risk_grid(*file) : every_combination(knobs, "--try", 1'000);
 
     std::vector<std::shared_ptr<kafka::Scenario const>> scenarios;
     for (Trial const& trial : risks.grid.trials) {

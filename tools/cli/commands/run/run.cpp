@@ -1,8 +1,6 @@
 // `odradek run FILE`: every variant of the sweep with every seed, many at a time, and one verdict.
-#include <algorithm>
 #include <cstdio>
 #include <deque>
-#include <filesystem>
 #include <optional>
 #include <set>
 #include <utility>
@@ -17,22 +15,18 @@
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/output/values.h"
-#include "tools/cli/runner/folders/data_storage.h"
-#include "tools/cli/runner/folders/folder.h"
-#include "tools/cli/runner/loading/chosen_variants.h"
+#include "tools/cli/runner/execution/execute_run.h"
+#include "tools/cli/runner/execution/sweep_planner.h"
 #include "tools/cli/runner/loading/exhibits.h"
 #include "tools/cli/runner/loading/load.h"
-#include "tools/cli/runner/loading/named_run.h"
 #include "tools/cli/runner/options/report_files.h"
 #include "tools/cli/runner/options/verb.h"
-#include "tools/cli/runner/results/result_json.h"
 #include "tools/cli/runner/results/story_choice.h"
 #include "tools/cli/runner/results/summary.h"
 #include "tools/cli/runner/results/symptoms/symptom_trials.h"
 #include "tools/cli/runner/runs/all_runs.h"
 #include "tools/cli/runner/runs/arguments.h"
 #include "tools/cli/runner/runs/campaign_runner.h"
-#include "tools/cli/runner/runs/cause_search.h"
 #include "tools/cli/runner/runs/determinism.h"
 #include "tools/cli/runner/runs/entry_points.h"
 
@@ -40,19 +34,14 @@ namespace odradek::cli {
 
 namespace {
 
-using kafka::Scenario;
-
 // The options that were typed, understood.
 struct RunOptions {
     bool json{false};
     ExitCodeStyle style{ExitCodeStyle::plain};
-    std::optional<std::uint64_t> seed;
-    bool random_seed{false};
     std::optional<SeedRange> seeds;
     std::optional<sim::Instant> until;
     unsigned jobs{1};
     std::optional<sim::Ratio> run_twice;  // Which share of the runs.
-    bool check_reckoning{false};
     std::vector<ReportFile> reports;
     StoryChoice story;
 };
@@ -70,19 +59,14 @@ RunOptions read_run_options(RunArguments const& arguments)
     options.json = is_json(arguments.format);
     options.style = read_exit_code_style(arguments.exit_code_style);
     choose("--color", arguments.color, {"auto", "always", "never"});
-    if (!arguments.seed.empty() && !arguments.seeds.empty())
-        throw usage_error("--seed and --seeds cannot be used together");
-    options.random_seed = arguments.seed == "random";
-    if (!arguments.seed.empty() && !options.random_seed)
-        options.seed = read_seed("--seed", arguments.seed);
-    if (!arguments.seeds.empty())
-        options.seeds = read_seeds(arguments.seeds);
+    // `--seed random` replaces only the first of the scenario's seeds.
+    if (!arguments.seeds.empty() || (!arguments.seed.empty() && arguments.seed != "random"))
+        options.seeds = read_seeds(selected_seeds(arguments));
     if (!arguments.until.empty())
         options.until = read_time("--until", arguments.until);
     options.jobs = read_jobs(arguments.jobs);
     if (!arguments.check_determinism.empty())
         options.run_twice = read_share("--check-determinism", arguments.check_determinism.front());
-    options.check_reckoning = arguments.check_reckoning;
     if (!arguments.real.empty() && !arguments.reports.empty())
         throw usage_error("--report cannot be used with --real",
                           "reports are only available for simulated runs");
@@ -94,55 +78,6 @@ RunOptions read_run_options(RunArguments const& arguments)
     options.story =
         read_story_choice(arguments.from, arguments.to, arguments.about, arguments.story);
     return options;
-}
-
-Sweep plan(std::string const& file, RunArguments const& arguments, RunOptions const& options,
-           std::vector<Scenario> const& all)
-{
-    Sweep sweep;
-    sweep.file = file;
-    sweep.variants_in_file = all.size();
-    std::optional<std::uint64_t> drawn;
-    for (std::size_t const number : chosen_variants(all, arguments.variant)) {
-        auto const scenario = std::make_shared<Scenario const>(all[number]);
-        kafka::Run const& run = scenario->run;
-        Variant variant{number, scenario, 0, static_cast<std::uint64_t>(run.seeds), true};
-        bool const given = options.seed || (options.seeds && options.seeds->has_first);
-        if (options.seed)
-            variant.first_seed = *options.seed;
-        else if (given)
-            variant.first_seed = options.seeds->first;
-        else if (run.seed && !options.random_seed)
-            variant.first_seed = *run.seed;
-        else {
-            if (!drawn)
-                drawn = random_seed();
-            variant.first_seed = *drawn;
-        }
-        if (options.seeds) {
-            variant.seeds = options.seeds->count;
-            variant.chosen = options.seeds->chosen;
-        } else if (options.seed)
-            variant.seeds = 1;
-        variant.whole = variant.seeds >= static_cast<std::uint64_t>(run.seeds) && !options.until;
-        sweep.variants.push_back(std::move(variant));
-    }
-    constexpr std::uint64_t most = 10'000'000;
-    std::uint64_t runs = 0;
-    for (Variant const& variant : sweep.variants) {
-        if (variant.seeds == 0 || variant.seeds > most - runs)
-            throw usage_error(fmt::format("--seeds: the limit is {} runs per command", most),
-                              "use smaller ranges, as in --seeds 1..1000000");
-        runs += variant.seeds;
-    }
-    if (drawn && !arguments.quiet)
-        fmt::print(stderr, "odradek: using random seed {}\n", *drawn);
-    sweep.settings = settings_of(arguments);
-    if (arguments.lenient_config)
-        sweep.options += " --lenient-config";
-    if (!arguments.until.empty())
-        sweep.options += " --until " + shell_word(arguments.until);
-    return sweep;
 }
 
 void print_resolved(Sweep const& sweep)
@@ -199,69 +134,31 @@ private:
 RunRecord run_seed(std::size_t run, Sweep const& sweep, RunArguments const& arguments,
                    RunOptions const& options, DataPlan const& data, Stories& stories, Watch& watch)
 {
-    std::size_t const number = sweep.variant_of(run);
-    RunRequest request{
-        sweep.variants[number].scenario, sweep.seed_of(run), options.until, {}, arguments.verbose};
+    RunPlan plan{.data = data,
+                 .out = arguments.out,
+                 .runs_twice = options.run_twice && is_in_share(run, *options.run_twice)};
+    plan.request.until = options.until;
+    plan.request.routine = arguments.verbose;
     // Several seeds are summarized like a sweep.
-    request.tracks_delays = sweep.run_count() == sweep.variants.size() || !arguments.out.empty();
-    request.tracks_episodes = !arguments.symptom.empty();
-    CrashNote const note("repeat: " + sweep.command(run));
-    RunStorage const storage(data, *request.scenario, request.seed);
-    request.storage = storage.get();
-    std::optional<RunFolder> folder;
-    std::string not_kept;  // Why the folder is not complete; the run goes on.
-    try {
-        if (!arguments.out.empty())
-            folder.emplace(arguments.out, *request.scenario, request.seed);
-    } catch (UserError const& error) {
-        if (!is_full_disk(error))
-            throw;
-        not_kept = error.file + ": " + error.message;
-    }
-    if (folder || stories.wanted())
-        request.story = [&](sim::StoryEvent const& event, std::string_view lines) {
-            if (folder)
-                folder->add_story(lines);
-            if (stories.wanted())
-                stories.add(run, options.story.lines_of(event));
+    plan.request.tracks_delays = sweep.run_count() == sweep.variants.size();
+    plan.request.tracks_episodes = !arguments.symptom.empty();
+    if (stories.wanted())
+        plan.request.story = [&](sim::StoryEvent const& event, std::string_view) {
+            stories.add(run, options.story.lines_of(event));
         };
-    if (folder)
-        request.history = [&](kafka::history::History const& history) {
-            folder->write_history(history);
-        };
-    RunRecord record = run_one(request, watch);
-    record.variant = number;
-    name_causes(record, {request.scenario, request.seed, request.until});
-    if (kafka::explain::FailedRun const again{request.scenario, request.seed};
-        !arguments.symptom.empty())
-        record.symptom =
-            std::make_shared<SymptomAnswer>(answer_symptom(arguments.symptom, record, &again));
-    if (options.run_twice && is_in_share(run, *options.run_twice))
-        run_twice(record, request, watch.interrupted);
-    if (options.check_reckoning)
-        check_reckoning(record, request, watch.interrupted);
-    try {
-        if (folder)
-            folder->finish(one_run_json(sweep, record), record);
+    plan.examine = [&](RunRecord& record, RunRequest const& request) {
+        if (kafka::explain::FailedRun const again{request.scenario, request.seed};
+            !arguments.symptom.empty())
+            record.symptom =
+                std::make_shared<SymptomAnswer>(answer_symptom(arguments.symptom, record, &again));
+        if (arguments.check_reckoning)
+            check_reckoning(record, request, watch.interrupted);
         if (!arguments.client_events.empty() && record.outcome != Outcome::broken &&
             record.outcome != Outcome::interrupted)
-            write_output(arguments.client_events, client_events(request));
-    } catch (UserError const& error) {
-        not_kept = error.file + ": " + error.message;
-    }
-    if (record.storage_failure.empty())
-        record.storage_failure = not_kept;
-    return record;
-}
-
-void point_latest(std::string const& out, Sweep const& sweep, RunRecord& record)
-{
-    try {
-        RunFolder::point_latest(out, *sweep.variants[record.variant].scenario, record.seed);
-    } catch (UserError const& error) {
-        if (record.storage_failure.empty())
-            record.storage_failure = error.file + ": " + error.message;
-    }
+            keep_write_error(
+                record, [&] { write_output(arguments.client_events, client_events(request)); });
+    };
+    return execute_run(sweep, run, plan, watch);
 }
 
 // Only the first run of a variant that has the symptom is shown.
@@ -296,7 +193,10 @@ ExitCode run_and_print(Sweep const& sweep, RunArguments const& arguments, RunOpt
             runner.totals.failed += has_failed(record);
             stories.print(run);
             if (!arguments.out.empty())
-                point_latest(arguments.out, sweep, record);
+                keep_write_error(record, [&] {
+                    RunFolder::point_latest(arguments.out, *sweep.variants[record.variant].scenario,
+                                            record.seed);
+                });
             report.runs.push_back(std::move(record));
         });
     test_shown_settings(report, runner.watch);
@@ -327,11 +227,11 @@ ExitCode run_as_told(RunArguments const& arguments)
         return entry_points.real_run(arguments);
     std::string const file =
         arguments.files.empty() ? need_exhibit(arguments.exhibit).file : arguments.files.front();
-    kafka::ReadResult const read = refuse_external_workloads(load(file, arguments), file);
-    print_load_diagnostics(file, read, arguments);
-    if (read.has_errors())
+    SweepPlanner planner(arguments, options.seeds);
+    Sweep sweep = empty_sweep(file, arguments);
+    planner.add_variants(sweep, refuse_external_workloads(load(file, arguments), file));
+    if (!planner.finish({&sweep, 1}))
         return ExitCode::invalid;
-    Sweep sweep = plan(file, arguments, options, read.variants);
     if (arguments.print_resolved) {
         print_resolved(sweep);
         return ExitCode::held;

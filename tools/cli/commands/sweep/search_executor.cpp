@@ -15,7 +15,7 @@
 #include "tools/cli/runner/campaign/conductor.h"
 #include "tools/cli/runner/campaign/guided/finding_files.h"
 #include "tools/cli/runner/campaign/guided/search_totals.h"
-#include "tools/cli/runner/campaign/simulation_executor.h"
+#include "tools/cli/runner/execution/execute_run.h"
 #include "tools/cli/runner/results/findings/failure_counts.h"
 #include "tools/cli/runner/results/notice_text.h"
 #include "tools/cli/runner/results/violation_causes.h"
@@ -131,16 +131,18 @@ private:
         std::uint64_t const run = totals_.counts().runs + 1;
         kafka::Scenario scenario = kafka::guided::scenario_of(scenario_, seed_, trial.steps);
         scenario.name = finding_name(scenario_, seed_, run);
+        Watch watch{interrupted_flag()};
         RunRecord fresh =
             run_with_causes({std::make_shared<kafka::Scenario const>(scenario), seed_, {}, {}},
-                            options_.run_limit_s);
+                            options_.run_limit_s, watch);
         // A finding runs again exactly as it will be saved. Writing it costs more than a run.
         std::string text;
         if (std::ranges::any_of(failures_by_cause(fresh), [&](FailureCount const& kind) {
                 return improves(kind, trial.steps.size());
             })) {
             text = kafka::concise_json(scenario);
-            fresh = run_with_causes({read_finding(text), seed_, {}, {}}, options_.run_limit_s);
+            fresh =
+                run_with_causes({read_finding(text), seed_, {}, {}}, options_.run_limit_s, watch);
         }
         add_cause_counts(causes_, count_causes({&fresh}));
         if (check_repeated(trial, fresh, run)) {

@@ -79,7 +79,7 @@ static ExitCode tune(TuneArguments const& original)
         arguments.seed.empty() ? file->run.seed.value_or(1) : read_seed("--seed", arguments.seed);
     for (std::string const& set : arguments.set)
         tuning.settings += " --set " + shell_word(set);
-    tuning.grid = knobs.empty() ? default_tuning_grid(*file) : every_combination(knobs, *file);
+    tuning.grid = knobs.empty() ? default_tuning_grid(*file) : every_combination(knobs, "--try", 1'000);
     std::optional<std::vector<ScenarioRef>> scenarios = scenarios_of(text, arguments, tuning.grid);
     if (!scenarios)
         return ExitCode::invalid;

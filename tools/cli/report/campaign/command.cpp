@@ -9,7 +9,6 @@
 #include "tools/cli/runner/campaign/conductor.h"
 #include "tools/cli/runner/campaign/guided/finding_files.h"
 #include "tools/cli/runner/campaign/plan.h"
-#include "tools/cli/runner/loading/load.h"
 #include "tools/cli/runner/runs/determinism.h"
 
 namespace odradek::cli {
@@ -93,9 +92,7 @@ std::unique_ptr<Campaign> read_or_refuse(SweepArguments const& arguments)
             note_refusal(arguments.out, command);
     };
     try {
-        std::vector<kafka::Diagnostic> diagnostics;
-        std::unique_ptr<Campaign> campaign = plan_campaign(arguments, diagnostics);
-        print_diagnostics(diagnostics, campaign == nullptr, arguments);
+        std::unique_ptr<Campaign> campaign = plan_campaign(arguments);
         if (campaign == nullptr)
             refuse();
         return campaign;

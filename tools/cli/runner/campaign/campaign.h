@@ -82,8 +82,6 @@ public:
         return shard.of == 1 || shard_of(turn, shard) == shard.number;
     }
 
-    static constexpr std::size_t most_runs = 10'000'000;
-
 private:
     // Turns in which as many variants take part: files may have different numbers of seeds.
     struct Stretch {

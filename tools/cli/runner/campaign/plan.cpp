@@ -2,10 +2,8 @@
 
 #include <algorithm>
 #include <charconv>
-#include <cstdio>
 #include <map>
 #include <optional>
-#include <random>
 #include <ranges>
 #include <utility>
 
@@ -17,9 +15,10 @@
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/campaign/scenario_files.h"
-#include "tools/cli/runner/loading/chosen_variants.h"
 #include "tools/cli/runner/loading/load.h"
 #include "tools/cli/runner/options/options.h"
+#include "tools/cli/runner/execution/sweep_planner.h"
+#include "tools/cli/runner/trials/grid.h"
 
 namespace odradek::cli {
 
@@ -30,12 +29,6 @@ using Json = nlohmann::ordered_json;
 constexpr std::uint64_t default_searches = 4;
 
 // ---- Grids: --set /pointer=[a,b].
-
-struct Setting {
-    std::string name;  // "acks=1"
-    std::string set;   // "/workloads/payments/config/acks=1"
-};
-using Axis = std::vector<Setting>;
 
 // "[1,all]" is no JSON, and yet clear.
 std::vector<std::string> items_of(std::string const& list)
@@ -60,15 +53,6 @@ std::vector<std::string> items_of(std::string const& list)
         begin = end + 1;
     }
     return items;
-}
-
-std::string last_step(std::string const& pointer)
-{
-    std::string step = pointer.substr(pointer.rfind('/') + 1);
-    for (auto const& [from, to] : {std::pair{"~1", "/"}, std::pair{"~0", "~"}})
-        for (std::size_t at = 0; (at = step.find(from, at)) != std::string::npos; ++at)
-            step.replace(at, 2, to);
-    return step;
 }
 
 // Whether `run` takes the value for the field. The reader decides, because it knows the fields'
@@ -109,10 +93,10 @@ bool is_array_of_field(std::string const& file, SweepArguments const& arguments,
 }
 
 // A list varies a field, unless it is a value of that field. The other settings go to `fixed`.
-std::vector<Axis> axes_of(std::string const& file, SweepArguments const& arguments,
-                          std::vector<std::string>& fixed)
+Grid grid_of(std::string const& file, SweepArguments const& arguments,
+             std::vector<std::string>& fixed)
 {
-    std::vector<Axis> axes;
+    std::vector<Knob> knobs;
     SweepArguments first = arguments;  // Of the first variant.
     first.set.clear();
     for (std::string const& set : arguments.set) {
@@ -124,175 +108,72 @@ std::vector<Axis> axes_of(std::string const& file, SweepArguments const& argumen
             fixed.push_back(first.set.emplace_back(set));
             continue;
         }
-        Axis axis;
-        for (std::string const& item : items_of(value))
-            axis.push_back({last_step(pointer) + "=" + item, pointer + "=" + item});
-        if (axis.empty())
+        std::vector<std::string> const items = items_of(value);
+        if (items.empty())
             throw usage_error(fmt::format("--set {}: the list of values is empty", set),
                               "each value in a list creates a variant");
-        first.set.push_back(axis.front().set);
-        if (axis.size() == 1)  // Nothing varies.
-            fixed.push_back(axis.front().set);
+        first.set.push_back(pointer + "=" + items.front());
+        auto const steps = kafka::pointer_steps(pointer).value_or(std::vector<std::string>{});
+        if (items.size() == 1)  // Nothing varies.
+            fixed.push_back(first.set.back());
         else
-            axes.push_back(std::move(axis));
+            knobs.push_back({steps.empty() ? pointer : steps.back(), items, {pointer}});
     }
-    return axes;
-}
-
-// Every combination, the last axis turning fastest; one without settings if there are no axes.
-std::vector<std::vector<Setting>> combinations(std::vector<Axis> const& axes)
-{
-    constexpr std::size_t most = 10'000;
-    std::vector<std::vector<Setting>> all{{}};
-    for (Axis const& axis : axes) {
-        if (all.size() * axis.size() > most)
-            throw usage_error(fmt::format("--set: the limit is {} variants", most));
-        std::vector<std::vector<Setting>> longer;
-        for (std::vector<Setting> const& head : all)
-            for (Setting const& setting : axis) {
-                longer.push_back(head);
-                longer.back().push_back(setting);
-            }
-        all = std::move(longer);
-    }
-    return all;
+    constexpr std::size_t max_variants = 10'000;
+    return every_combination(knobs, "--set", max_variants);
 }
 
 // ---- The plan.
 
-class Planner {
-public:
-    Planner(SweepArguments const& arguments, std::vector<kafka::Diagnostic>& diagnostics)
-        : arguments_(arguments), diagnostics_(diagnostics)
-    {
-        if (!arguments.seeds.empty())
-            seeds_ = read_seeds(arguments.seeds);
-        else if (runs_per_search_ != 0)
-            seeds_ = SeedRange{.count = default_searches};
-    }
+void add_program_options(Sweep& sweep, SweepArguments const& arguments)
+{
+    if (!arguments.out.empty())
+        sweep.out_option = " --out " + shell_word(arguments.out);
+    // These two can fail a run, so a command without them may not repeat the failure.
+    if (!arguments.run_limit.empty())
+        sweep.programs += " --run-limit " + shell_word(arguments.run_limit);
+    if (!arguments.check_determinism.empty())
+        sweep.programs += " --check-determinism";
+    sweep.programs += program_options_text(arguments.programs);
+}
 
-    std::vector<Sweep> sweeps()
-    {
-        std::vector<Sweep> sweeps;
-        for (std::string const& file : scenario_files(arguments_))
-            sweeps.push_back(sweep_of(file));
-        if (!invalid_ && drawn_ && !arguments_.quiet)
-            fmt::print(stderr, "odradek: using random seed {}\n", *drawn_);
-        return sweeps;
+Sweep plan_file(std::string const& file, SweepArguments const& arguments, SweepPlanner& planner)
+{
+    SweepArguments fixed = arguments;
+    fixed.set.clear();
+    Grid const grid = grid_of(file, arguments, fixed.set);
+    Sweep sweep = empty_sweep(file, fixed);
+    for (Trial const& trial : grid.trials) {
+        SweepArguments changed = fixed;
+        changed.set.append_range(trial.sets);
+        if (!arguments.real_version.empty())
+            changed.set.push_back(arguments.real_version);
+        kafka::ReadResult read = load(file, changed);
+        if (!arguments.with_programs)
+            read = refuse_external_workloads(std::move(read), file);
+        planner.add_variants(sweep, std::move(read), grid.name(trial, ","), trial.sets);
     }
-    bool invalid() const { return invalid_; }
+    if (!arguments.instances.empty())
+        sweep.settings += " --instances " + shell_word(arguments.instances);
+    if (arguments.with_programs)
+        add_program_options(sweep, arguments);
+    else if (!arguments.real.empty())
+        sweep.options += real_options_text(arguments);
+    else if (!sweep.variants.empty() &&
+             sweep.variants.front().scenario->storage.backend != "memory")
+        sweep.options += " --backend memory";
+    return sweep;
+}
 
-private:
-    Sweep sweep_of(std::string const& file)
-    {
-        Sweep sweep;
-        sweep.file = file;
-        fixed_.clear();
-        std::vector<Axis> const axes = axes_of(file, arguments_, fixed_);
-        for (std::string const& set : fixed_)
-            sweep.settings += " --set " + shell_word(set);
-        if (arguments_.lenient_config)
-            sweep.options += " --lenient-config";
-        for (std::vector<Setting> const& combination : combinations(axes))
-            add_variants(sweep, combination);
-        if (!arguments_.instances.empty())
-            sweep.settings += " --instances " + shell_word(arguments_.instances);
-        if (arguments_.with_programs)
-            add_programs(sweep);
-        else if (!arguments_.real.empty())
-            sweep.options += real_options_text(arguments_);
-        else if (!sweep.variants.empty() &&
-                 sweep.variants.front().scenario->storage.backend != "memory")
-            sweep.options += " --backend memory";
-        return sweep;
-    }
-
-    void add_programs(Sweep& sweep) const
-    {
-        if (!arguments_.out.empty())
-            sweep.out_option = " --out " + shell_word(arguments_.out);
-        // These two can fail a run, so a command without them may not repeat the failure.
-        if (!arguments_.run_limit.empty())
-            sweep.programs += " --run-limit " + shell_word(arguments_.run_limit);
-        if (!arguments_.check_determinism.empty())
-            sweep.programs += " --check-determinism";
-        sweep.programs += program_options_text(arguments_.programs);
-    }
-
-    void add_variants(Sweep& sweep, std::vector<Setting> const& combination)
-    {
-        SweepArguments changed = arguments_;
-        changed.set = fixed_;
-        std::string settings;
-        std::string name;
-        for (Setting const& setting : combination) {
-            changed.set.push_back(setting.set);
-            settings += " --set " + shell_word(setting.set);
-            name += (name.empty() ? "" : ",") + setting.name;
-        }
-        if (!arguments_.real_version.empty())
-            changed.set.push_back(arguments_.real_version);
-        kafka::ReadResult read = load(sweep.file, changed);
-        if (!arguments_.with_programs)
-            read = refuse_external_workloads(std::move(read), sweep.file);
-        for (kafka::Diagnostic& each : read.diagnostics)
-            if (std::find(diagnostics_.begin(), diagnostics_.end(), each) == diagnostics_.end())
-                diagnostics_.push_back(std::move(each));
-        if (read.variants.empty()) {
-            invalid_ = true;
-            return;
-        }
-        if (sweep.variants.empty())
-            tell_version(sweep.file, read, arguments_);
-        sweep.variants_in_file = read.variants.size();
-        for (std::size_t const number : chosen_variants(read.variants, arguments_.variant)) {
-            kafka::Scenario& scenario = read.variants[number];
-            std::string const own = scenario.variant;
-            scenario.variant += (own.empty() || name.empty() ? "" : ",") + name;
-            sweep.variants.push_back(seeded(number, std::move(scenario)));
-            sweep.variants.back().name_in_file = own;
-            sweep.variants.back().settings = settings;
-        }
-    }
-
-    std::uint64_t first_seed_of(kafka::Scenario const& scenario)
-    {
-        if (seeds_ && seeds_->has_first)
-            return seeds_->first;
-        if (scenario.run.seed)
-            return *scenario.run.seed;
-        if (!arguments_.shard.empty())
+void refuse_random_seeds(Sweep const& sweep)
+{
+    for (Variant const& variant : sweep.variants)
+        if (!variant.scenario->run.seed)
             throw usage_error(
                 fmt::format("{} uses a random seed, so each shard would run different seeds",
-                            scenario.name),
+                            variant.scenario->name),
                 "give an explicit range, as in --seeds 1..1000");
-        if (!drawn_)
-            drawn_ = std::random_device{}();
-        return *drawn_;
-    }
-
-    Variant seeded(std::size_t number, kafka::Scenario&& scenario)
-    {
-        Variant variant;
-        variant.number = number;
-        variant.first_seed = first_seed_of(scenario);
-        auto const in_file = static_cast<std::uint64_t>(scenario.run.seeds);
-        variant.seeds = seeds_ ? seeds_->count : in_file;
-        if (seeds_)
-            variant.chosen = seeds_->chosen;
-        variant.whole = variant.seeds * std::max<std::uint64_t>(runs_per_search_, 1) >= in_file;
-        variant.scenario = std::make_shared<kafka::Scenario const>(std::move(scenario));
-        return variant;
-    }
-
-    SweepArguments const& arguments_;
-    std::vector<kafka::Diagnostic>& diagnostics_;
-    std::vector<std::string> fixed_;  // The settings of all variants of the current file.
-    std::uint64_t runs_per_search_{read_runs_per_search(arguments_)};
-    std::optional<SeedRange> seeds_;
-    std::optional<std::uint64_t> drawn_;
-    bool invalid_{false};
-};
+}
 
 // Results are told apart by the names of their scenarios.
 void check_names(std::vector<Sweep> const& sweeps)
@@ -309,19 +190,6 @@ void check_names(std::vector<Sweep> const& sweeps)
                     : fmt::format("{} and {} are both named \"{}\"", known->second, sweep.file,
                                   known->first),
                 "names must be unique because they identify the results");
-        }
-}
-
-void check_size(std::vector<Sweep> const& sweeps)
-{
-    std::uint64_t left = Campaign::most_runs;
-    for (Sweep const& sweep : sweeps)
-        for (Variant const& variant : sweep.variants) {
-            if (variant.seeds > left)
-                throw usage_error(
-                    fmt::format("--seeds: the limit is {} runs per sweep", Campaign::most_runs),
-                    "use smaller ranges, as in --seeds 1..1000000");
-            left -= variant.seeds;
         }
 }
 
@@ -348,19 +216,32 @@ std::string command_of(SweepArguments const& arguments, std::vector<Sweep> const
 
 }  // namespace
 
-std::unique_ptr<Campaign> plan_campaign(SweepArguments const& arguments,
-                                        std::vector<kafka::Diagnostic>& diagnostics)
+std::unique_ptr<Campaign> plan_campaign(SweepArguments const& arguments)
 {
-    Planner planner(arguments, diagnostics);
-    std::vector<Sweep> sweeps = planner.sweeps();
-    if (planner.invalid())
+    std::uint64_t const runs_per_search = read_runs_per_search(arguments);
+    std::optional<SeedRange> seeds;
+    if (!arguments.seeds.empty())
+        seeds = read_seeds(arguments.seeds);
+    else if (runs_per_search != 0)
+        seeds = SeedRange{.count = default_searches};
+    SweepPlanner planner(arguments, seeds);
+    std::vector<Sweep> sweeps;
+    for (std::string const& file : scenario_files(arguments)) {
+        sweeps.push_back(plan_file(file, arguments, planner));
+        if (!arguments.shard.empty() && !(seeds && seeds->has_first))
+            refuse_random_seeds(sweeps.back());
+    }
+    if (!planner.finish(sweeps))
         return nullptr;
     check_names(sweeps);
-    check_size(sweeps);
     std::string command = command_of(arguments, sweeps);
-    std::uint64_t const runs_per_search = read_runs_per_search(arguments);
-    if (runs_per_search != 0)
+    if (runs_per_search != 0) {
         command += " " + strategy_options(runs_per_search);
+        for (Sweep& sweep : sweeps)
+            for (Variant& variant : sweep.variants)
+                variant.whole = std::cmp_greater_equal(variant.seeds * runs_per_search,
+                                                       variant.scenario->run.seeds);
+    }
     return std::make_unique<Campaign>(std::move(sweeps), std::move(command), runs_per_search);
 }
 
@@ -379,9 +260,9 @@ std::uint64_t read_runs_per_search(SweepArguments const& arguments, std::uint64_
     char const* const end = text.data() + text.size();
     // The first run adds no faults, so one run would test nothing.
     if (std::from_chars(text.data(), end, runs).ptr != end || runs < 2 ||
-        runs > Campaign::most_runs)
+        runs > max_planned_runs)
         throw usage_error(
-            fmt::format("--runs: \"{}\" is not a number from 2 to {}", text, Campaign::most_runs));
+            fmt::format("--runs: \"{}\" is not a number from 2 to {}", text, max_planned_runs));
     return runs;
 }
 

@@ -3,18 +3,15 @@
 
 #include <memory>
 #include <string>
-#include <vector>
 
-#include "model/scenario/diagnostics.h"
 #include "tools/cli/runner/campaign/arguments.h"
 #include "tools/cli/runner/campaign/campaign.h"
 
 namespace odradek::cli {
 
-// Reads all the scenarios. UserError for what makes no sense. `diagnostics` gets what is wrong with
-// the scenarios, of all of them; if there are errors among it the answer is null.
-std::unique_ptr<Campaign> plan_campaign(SweepArguments const& arguments,
-                                        std::vector<kafka::Diagnostic>& diagnostics);
+// Reads all scenarios and prints their diagnostics. Returns null if one is invalid. Throws a
+// UserError for invalid arguments.
+std::unique_ptr<Campaign> plan_campaign(SweepArguments const& arguments);
 
 // From --strategy and --runs; 0 for the random strategy. `saved` is the value of a resumed sweep,
 // which supplies the defaults.

@@ -5,22 +5,9 @@
 #include <utility>
 
 #include "tools/cli/runner/campaign/run_executor.h"
-#include "tools/cli/runner/folders/data_storage.h"
-#include "tools/cli/runner/folders/folder.h"
+#include "tools/cli/runner/execution/execute_run.h"
 
 namespace odradek::cli {
-
-// While it exists, the system ends this process after that much more CPU time, rounded up.
-class WorkerCpuLimit {
-public:
-    explicit WorkerCpuLimit(std::optional<std::int64_t> seconds);
-    WorkerCpuLimit(WorkerCpuLimit const&) = delete;
-    WorkerCpuLimit& operator=(WorkerCpuLimit const&) = delete;
-    ~WorkerCpuLimit();
-
-private:
-    std::optional<std::uint64_t> previous_;
-};
 
 class SimulationExecutor final : public RunExecutor {
 public:
@@ -36,16 +23,12 @@ public:
     void compare(RunRecord& first, RunRecord const& second) const override;
 
 private:
+    RunRecord execute(std::size_t run, RunPlan plan) const;
+
     Campaign const& campaign_;
     SweepOptions const& options_;
     std::string out_;
     DataPlan data_;
 };
-
-// The request, changed to write its trace and client history to the folder.
-RunRequest with_trace(RunRequest request, RunFolder& folder);
-
-// Runs in a worker, within a CPU limit, and finds the causes of the violations.
-RunRecord run_with_causes(RunRequest request, std::optional<std::int64_t> limit_s);
 
 }  // namespace odradek::cli

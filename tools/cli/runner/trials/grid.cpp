@@ -257,7 +257,8 @@ Knob read_knob(std::string const& text, kafka::Scenario const& scenario)
         throw usage_error(fmt::format("--try {}: no values given", text),
                           "list the values, as in --try linger.ms=0,5,50");
     Knob knob{text.substr(0, equals), values_in(text.substr(equals + 1))};
-    if (setting_pointers(knob.key, scenario).empty() ||
+    knob.pointers = setting_pointers(knob.key, scenario);
+    if (knob.pointers.empty() ||
         (!knob.key.starts_with('/') && kafka::find_key(knob.key).empty() &&
          std::none_of(setting_shorthands.begin(), setting_shorthands.end(),
                       [&](SettingShorthand const& entry) { return entry.name == knob.key; })))
@@ -265,20 +266,27 @@ Knob read_knob(std::string const& text, kafka::Scenario const& scenario)
     return knob;
 }
 
-Grid every_combination(std::vector<Knob> const& knobs, kafka::Scenario const& scenario)
+std::string Grid::name(Trial const& trial, std::string_view separator) const
 {
-    constexpr std::size_t limit = 1'000;
+    std::string text;
+    for (std::size_t i = 0; i < keys.size(); ++i)
+        if (!one_at_a_time || !trial.values[i].empty())
+            text += fmt::format("{}{}={}", text.empty() ? "" : separator, keys[i], trial.values[i]);
+    return text;
+}
+
+Grid every_combination(std::vector<Knob> const& knobs, std::string_view option, std::size_t limit)
+{
     Grid grid;
     grid.trials.push_back({std::vector<std::string>(knobs.size()), {}});
     for (Knob const& knob : knobs) {
         if (grid.trials.size() * knob.values.size() > limit)
-            throw usage_error(fmt::format("--try: the limit is {} combinations", limit),
+            throw usage_error(fmt::format("{}: the limit is {} combinations", option, limit),
                               "try fewer values");
-        std::vector<std::string> const pointers = setting_pointers(knob.key, scenario);
         std::vector<Trial> longer;
         for (Trial const& head : grid.trials)
             for (std::string const& value : knob.values)
-                set_knob(longer.emplace_back(head), grid.keys.size(), value, pointers);
+                set_knob(longer.emplace_back(head), grid.keys.size(), value, knob.pointers);
         grid.trials = std::move(longer);
         grid.keys.push_back(knob.key);
     }

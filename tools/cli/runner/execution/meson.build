@@ -1,0 +1,1 @@
+sources += files('execute_run.cpp', 'sweep_planner.cpp')
