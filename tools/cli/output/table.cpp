@@ -45,6 +45,10 @@ struct Scale {
 Scale scale_of(Table const& table, std::size_t column)
 {
     Is const kind = table.columns[column].is;
+    if (kind == Is::rate)
+        return {"MB/s", 1'000'000, 2};
+    if (kind == Is::share)
+        return {"%", 10, 0};
     if (kind != Is::time && kind != Is::bytes)
         return {};
     std::int64_t maximum = 0;
@@ -375,7 +379,10 @@ std::string table_csv(Table const& table)
             if (auto const* words = std::get_if<std::string>(&row.cells[i]))
                 text += csv_cell(*words);
             else if (std::int64_t const* value = number_of(row.cells[i]))
-                text += std::to_string(table.columns[i].is == Is::time ? *value / 1000 : *value);
+                text +=
+                    table.columns[i].is == Is::share
+                        ? fmt::to_string(static_cast<double>(*value) / 1000)
+                        : std::to_string(table.columns[i].is == Is::time ? *value / 1000 : *value);
         }
         text += "\n";
     }

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -25,8 +26,9 @@ std::string aligned_text(TextRows const& rows, std::string_view alignment, std::
                          std::size_t gap = 2);
 
 struct TableColumn {
-    // The kind of the column's values. A time is in ns.
-    enum class Is : std::uint8_t { text, count, time, bytes };
+    // The kind of the column's values. A time is in ns, a rate in bytes per second, and a share in
+    // thousandths.
+    enum class Is : std::uint8_t { text, count, time, bytes, rate, share };
     enum class Better : std::uint8_t { neither, less, more };
 
     std::string name;  // The display name: "no leader".
@@ -52,11 +54,31 @@ struct Table {
     bool compares_rows{true};  // Then text moves a column with equal values into a footnote.
 };
 
+// A column, and the function that computes its cell for one alternative.
+template <class Row>
+struct MetricColumn {
+    TableColumn column;
+    std::function<TableCell(Row const&)> cell;
+};
+
+template <class Row>
+Table comparison_table(std::vector<Row> const& rows, std::vector<MetricColumn<Row>> const& metrics)
+{
+    Table table;
+    table.rows.resize(rows.size());
+    for (MetricColumn<Row> const& metric : metrics) {
+        table.columns.push_back(metric.column);
+        for (std::size_t i = 0; i < rows.size(); ++i)
+            table.rows[i].cells.push_back(metric.cell(rows[i]));
+    }
+    return table;
+}
+
 // At most 80 columns wide, with marks that need no colour. Columns that do not fit continue in
 // another block. Ends with a blank line. Empty if the table has no rows.
 std::string table_text(Table const& table);
 std::string table_markdown(Table const& table);
-// Keys and plain numbers, times in us.
+// Keys and plain numbers: times in us, and shares as fractions.
 std::string table_csv(Table const& table);
 // The report format (tools/manual/reference/results.md): names, units and scaled values.
 nlohmann::ordered_json table_json(Table const& table);

@@ -21,8 +21,10 @@ struct ClientSum {
     std::int64_t latency_sum_us{0};
     std::int64_t p50_us{0};  // Of the slowest of them, like the others.
     std::int64_t p99_us{0};
+    std::int64_t p999_us{0};
     std::int64_t max_us{0};
-    std::int64_t end_to_end_p99_us{0};  // Of consumers; 0: not measured.
+    std::int64_t end_to_end_p50_us{0};  // Of consumers; 0: not measured.
+    std::int64_t end_to_end_p99_us{0};
     std::int64_t end_to_end_max_us{0};
     sim::Duration throttled{};
     std::string quota{};  // Of those who waited, the last one's.
@@ -40,8 +42,10 @@ struct ClientSum {
             client.latency_avg_us * static_cast<std::int64_t>(client.records_acknowledged);
         p50_us = std::max(p50_us, client.latency_p50_us);
         p99_us = std::max(p99_us, client.latency_p99_us);
+        p999_us = std::max(p999_us, client.latency_p999_us);
         max_us = std::max(max_us, client.latency_max_us);
         if (client.reading) {
+            end_to_end_p50_us = std::max(end_to_end_p50_us, client.reading->latency_p50_us);
             end_to_end_p99_us = std::max(end_to_end_p99_us, client.reading->latency_p99_us);
             end_to_end_max_us = std::max(end_to_end_max_us, client.reading->latency_max_us);
         }

@@ -1,13 +1,11 @@
 #include "tools/cli/runner/results/variants_table.h"
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <string_view>
 #include <utility>
 
 #include "sim/trace/one_line.h"
-#include "tools/cli/output/counted.h"
 #include "tools/cli/runner/results/client_sum.h"
 
 namespace odradek::cli {
@@ -21,16 +19,19 @@ constexpr std::string_view bound_key_prefix = "bound:";
 
 // The totals over a variant's runs. A `has_` flag is false if no run provided those values.
 struct VariantAggregates {
-    ClientSum clients;
+    VariantRuns const* variant;
+    std::size_t runs{0};
+    ClientSum clients{};
     bool has_record_counts{false};
-    kafka::check::RecordAccount records;
+    kafka::check::RecordAccount records{};
     sim::Duration leaderless{};
     sim::Duration unwritable{};
     bool has_groups{false};
-    GroupTotals groups;
+    GroupTotals groups{};
 
     void add(RunRecord const& run)
     {
+        ++runs;
         for (kafka::ClientResult const& client : run.result.clients)
             clients.add(client);
         if (run.result.records) {
@@ -52,92 +53,58 @@ struct VariantAggregates {
     }
 };
 
-struct VariantMetrics {
-    std::size_t runs{0};
-    VariantAggregates sums;
-};
-
-TableCell count_cell(std::uint64_t value) { return static_cast<std::int64_t>(value); }
-
-TableCell latency_cell(VariantMetrics const& row, std::int64_t us)
+TableCell count_cell(std::uint64_t value, bool is_known = true)
 {
-    return row.sums.clients.acknowledged == 0 ? TableCell{} : TableCell{us * 1000};
+    return is_known ? TableCell{static_cast<std::int64_t>(value)} : TableCell{};
 }
 
-TableCell record_count_cell(VariantMetrics const& row, std::uint64_t value)
+TableCell latency_cell(VariantAggregates const& row, std::int64_t us)
 {
-    return row.sums.has_record_counts ? count_cell(value) : TableCell{};
+    return row.clients.acknowledged == 0 ? TableCell{} : TableCell{us * 1000};
 }
 
-TableCell group_cell(VariantMetrics const& row, std::int64_t value)
+std::vector<MetricColumn<VariantAggregates>> variant_columns(bool has_pipelines)
 {
-    return row.sums.has_groups ? TableCell{value} : TableCell{};
-}
-
-struct MetricColumn {
-    TableColumn column;
-    TableCell (*cell)(VariantMetrics const&);
-};
-
-std::array<MetricColumn, 13> const& metric_columns()
-{
-    static std::array<MetricColumn, 13> const all{{
-        {{"runs", "runs", Is::count, Better::neither},
-         [](VariantMetrics const& row) { return count_cell(row.runs); }},
-        {{"acked", "acknowledged", Is::count, Better::more},
-         [](VariantMetrics const& row) { return count_cell(row.sums.clients.acknowledged); }},
-        {{"failed", "failed", Is::count, Better::less},
-         [](VariantMetrics const& row) { return count_cell(row.sums.clients.failed); }},
-        {{"lost", "lost", Is::count, Better::less},
-         [](VariantMetrics const& row) { return record_count_cell(row, row.sums.records.lost); }},
-        {{"duplicated", "doubled", Is::count, Better::less},
-         [](VariantMetrics const& row) {
-             return record_count_cell(row, row.sums.records.duplicated);
-         }},
-        {{"p50", "latencyP50", Is::time, Better::less},
-         [](VariantMetrics const& row) { return latency_cell(row, row.sums.clients.p50_us); }},
-        {{"p99", "latencyP99", Is::time, Better::less},
-         [](VariantMetrics const& row) { return latency_cell(row, row.sums.clients.p99_us); }},
-        {{"max", "latencyMax", Is::time, Better::less},
-         [](VariantMetrics const& row) { return latency_cell(row, row.sums.clients.max_us); }},
-        {{"no leader", "leaderless", Is::time, Better::less},
-         [](VariantMetrics const& row) { return TableCell{row.sums.leaderless.ns}; }},
-        {{"not writable", "unwritable", Is::time, Better::less},
-         [](VariantMetrics const& row) { return TableCell{row.sums.unwritable.ns}; }},
-        {{"rebalances", "rebalances", Is::count, Better::less},
-         [](VariantMetrics const& row) {
-             return group_cell(row, static_cast<std::int64_t>(row.sums.groups.rebalances));
-         }},
-        {{"unassigned", "withoutOwner", Is::time, Better::less},
-         [](VariantMetrics const& row) {
-             return group_cell(row, row.sums.groups.without_owner.ns);
-         }},
-        {{"processed twice", "repeated", Is::count, Better::less},
-         [](VariantMetrics const& row) {
-             return group_cell(row, static_cast<std::int64_t>(row.sums.groups.repeated));
-         }},
-    }};
-    return all;
-}
-
-// For a pipeline these two matter most, so they come first.
-void add_pipeline_columns(Table& table, std::vector<VariantAggregates> const& rows)
-{
-    if (std::none_of(rows.begin(), rows.end(),
-                     [](VariantAggregates const& sums) { return sums.groups.has_pipelines; }))
-        return;
-    table.columns.insert(
-        table.columns.begin() + 1,
-        {TableColumn{"results lost", "resultsLost", Is::count, Better::less},
-         TableColumn{"results duplicated", "resultsDoubled", Is::count, Better::less}});
-    for (std::size_t i = 0; i < rows.size(); ++i) {
-        auto const cell = [&](std::uint64_t count) {
-            return rows[i].groups.has_pipelines ? count_cell(count) : TableCell{};
-        };
-        std::vector<TableCell>& cells = table.rows[i].cells;
-        cells.insert(cells.begin() + 1,
-                     {cell(rows[i].groups.results_lost), cell(rows[i].groups.results_doubled)});
+    using Row = VariantAggregates const&;
+    std::vector<MetricColumn<VariantAggregates>> columns;
+    auto const add = [&](TableColumn column, TableCell (*cell)(Row)) {
+        columns.push_back({std::move(column), cell});
+    };
+    add({"", "variant", Is::text}, [](Row row) { return TableCell{row.variant->name}; });
+    if (has_pipelines) {  // These two then matter most, so they come first.
+        add({"results lost", "resultsLost", Is::count, Better::less},
+            [](Row row) { return count_cell(row.groups.results_lost, row.groups.has_pipelines); });
+        add({"results duplicated", "resultsDoubled", Is::count, Better::less}, [](Row row) {
+            return count_cell(row.groups.results_doubled, row.groups.has_pipelines);
+        });
     }
+    add({"runs", "runs"}, [](Row row) { return count_cell(row.runs); });
+    add({"acked", "acknowledged", Is::count, Better::more},
+        [](Row row) { return count_cell(row.clients.acknowledged); });
+    add({"failed", "failed", Is::count, Better::less},
+        [](Row row) { return count_cell(row.clients.failed); });
+    add({"lost", "lost", Is::count, Better::less},
+        [](Row row) { return count_cell(row.records.lost, row.has_record_counts); });
+    add({"duplicated", "doubled", Is::count, Better::less},
+        [](Row row) { return count_cell(row.records.duplicated, row.has_record_counts); });
+    add({"p50", "latencyP50", Is::time, Better::less},
+        [](Row row) { return latency_cell(row, row.clients.p50_us); });
+    add({"p99", "latencyP99", Is::time, Better::less},
+        [](Row row) { return latency_cell(row, row.clients.p99_us); });
+    add({"max", "latencyMax", Is::time, Better::less},
+        [](Row row) { return latency_cell(row, row.clients.max_us); });
+    add({"no leader", "leaderless", Is::time, Better::less},
+        [](Row row) { return TableCell{row.leaderless.ns}; });
+    add({"not writable", "unwritable", Is::time, Better::less},
+        [](Row row) { return TableCell{row.unwritable.ns}; });
+    add({"rebalances", "rebalances", Is::count, Better::less},
+        [](Row row) { return count_cell(row.groups.rebalances, row.has_groups); });
+    add({"unassigned", "withoutOwner", Is::time, Better::less}, [](Row row) {
+        return row.has_groups ? TableCell{row.groups.without_owner.ns} : TableCell{};
+    });
+    add({"processed twice", "repeated", Is::count, Better::less},
+        [](Row row) { return count_cell(row.groups.repeated, row.has_groups); });
+    return columns;
 }
 
 // Appends the column if the table lacks it.
@@ -180,33 +147,27 @@ bool is_bound_column(TableColumn const& column) { return column.key.starts_with(
 
 Table variants_table(std::vector<VariantRuns> const& variants)
 {
-    Table table;
-    table.columns.push_back({"", "variant", Is::text, Better::neither});
-    for (MetricColumn const& metric : metric_columns())
-        table.columns.push_back(metric.column);
     std::size_t max_runs = 0;
-    std::vector<VariantAggregates> sums;
+    bool has_pipelines = false;
+    std::vector<VariantAggregates> rows;
     std::vector<VariantRuns const*> shown;
     for (VariantRuns const& variant : variants) {
-        VariantMetrics row;
+        VariantAggregates row{&variant};
         for (RunRecord const* run : variant.runs)
-            if (run->outcome != Outcome::broken) {
-                ++row.runs;
-                row.sums.add(*run);
-            }
-        max_runs = std::max(max_runs, row.runs);
+            if (run->outcome != Outcome::broken)
+                row.add(*run);
         if (row.runs == 0)
             continue;
-        sums.push_back(row.sums);
+        max_runs = std::max(max_runs, row.runs);
+        has_pipelines |= row.groups.has_pipelines;
+        rows.push_back(std::move(row));
         shown.push_back(&variant);
-        TableRow& cells = table.rows.emplace_back();
-        cells.group = variant.comparison_set;
-        cells.run = variant.run;
-        cells.cells.emplace_back(variant.name);
-        for (MetricColumn const& metric : metric_columns())
-            cells.cells.push_back(metric.cell(row));
     }
-    add_pipeline_columns(table, sums);
+    Table table = comparison_table(rows, variant_columns(has_pipelines));
+    for (std::size_t i = 0; i < shown.size(); ++i) {
+        table.rows[i].group = shown[i]->comparison_set;
+        table.rows[i].run = shown[i]->run;
+    }
     add_bound_columns(table, shown);
     if (max_runs > 1)
         table.title = "Counts are totals and times are maximums over all runs of a variant.";
