@@ -26,6 +26,18 @@ class Risk(Case):
         self.assertGreater(risky["loss"]["runs"], safe["loss"]["runs"])
         self.exits(1, *risky["loss"]["repeat"].split()[1:], "-q")
 
+    def test_the_sweep_of_the_file_never_overrides_the_tried_values(self):
+        def losses(*options):
+            result = self.loads(0, *LOSSY, "--seeds", "10", "--try", "acks=1,all", *options,
+                                "--format", "json")
+            return [row["loss"]["runs"] for row in result["configurations"]]
+
+        expected = losses()
+        self.assertNotEqual(*expected)
+        for values in (["1"], ["all"], ["1", "all"]):
+            sweep = json.dumps({"/workloads/payments/config/acks": values})
+            self.assertEqual(losses("--set", f"/sweep={sweep}"), expected, values)
+
     def test_more_runs_without_loss_lower_the_upper_confidence_bound(self):
         def high(seeds):
             return self.loads(0, "risk", "quiet.json", "-q", "--set", "/chaos/faults=[]", "--seeds",

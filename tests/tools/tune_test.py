@@ -2,6 +2,8 @@
 
 import csv
 import io
+import re
+import shlex
 
 from harness import Case, main
 
@@ -12,10 +14,10 @@ class Tables(Case):
     def test_every_combination_is_a_row_with_its_bottleneck_in_eighty_columns(self):
         text = self.exits(0, *LIGHT, "--try", "acks=1,all", "--try", "linger.ms=0,50").stdout
         lines = text.splitlines()
-        self.assertEqual(lines[0].split()[:6], ["acks", "linger.ms", "MB/s", "p50", "p99", "p99.9"])
-        rows = [line.split()[:2] for line in lines[1:] if line.startswith(("1 ", "all "))]
-        self.assertEqual(rows, [["1", "0"], ["1", "50"], ["all", "0"], ["all", "50"]])
-        self.assertEqual(text.count("no bottleneck at this rate"), 4)
+        self.assertRegex(text, r"acks, +sent +p50 +p99 +p99.9 +max .*\n +linger.ms +MB/s +ms ")
+        rows = [("1", "0"), ("1", "50"), ("all", "0"), ("all", "50")]
+        self.assertEqual(re.findall(r"(?m)^  (\w+), (\d+) ", text), rows)
+        self.assertEqual(re.findall(r"acks=(\w+), linger.ms=(\d+): no bottleneck at", text), rows)
         for line in lines:
             self.assertLessEqual(len(line), 80, line)
 
@@ -25,7 +27,7 @@ class Tables(Case):
         self.assertLess(quick, 5_000)
         self.assertGreater(patient, quick + 20_000)
         text = self.exits(0, *LIGHT, "--try", "linger.ms=0,50").stdout.splitlines()
-        row = next(line.split() for line in text if line.startswith("50 "))
+        row = next(line.split() for line in text if line.startswith("  50 "))
         self.assertTrue(row[2].endswith("-"), row)
 
     def test_without_a_setting_the_usual_ones_are_changed_one_at_a_time(self):
@@ -41,6 +43,14 @@ class Tables(Case):
         self.assertIn("broker-1", hosts)
         self.assertIn("payments[0]", hosts)
         self.assertIn("--set /topics/orders/partitions=3", row["repeat"])
+
+    def test_the_command_of_a_row_repeats_a_scenario_that_needs_lenient_config(self):
+        ignored = "/cluster/config/broker.id.generation.enable=false"
+        arguments = (*LIGHT, "--set", "/run/kafka=3.9", "--set", ignored, "--try", "acks=all",
+                     "--format", "json")
+        self.exits(65, *arguments)
+        [row] = self.loads(0, *arguments, "--lenient-config")["rows"]
+        self.exits(0, *shlex.split(row["repeat"])[1:])
 
     def test_a_spreadsheet_gets_a_line_for_each_row(self):
         text = self.exits(0, *LIGHT, "--try", "acks=1,all", "--format", "csv").stdout

@@ -1,6 +1,7 @@
 #include "tools/cli/commands/risk/answer.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -67,13 +68,13 @@ constexpr std::array<Harm, risk_columns> harms{{
 std::vector<Harm> shown_columns(Risks const& risks)
 {
     bool const has_consumer =
-        std::ranges::any_of(risks.scenario->workloads, [](kafka::Workload const& workload) {
+        std::ranges::any_of(risks.scenario.workloads, [](kafka::Workload const& workload) {
             return !std::holds_alternative<kafka::ProducerWorkload>(workload.is) &&
                    kafka::share_spec_of(workload) == nullptr;
         });
     std::vector<Harm> shown{harms.begin(), harms.end()};
     std::erase_if(shown, [&](Harm const& harm) {
-        return (harm.column == RiskColumn::skipped && !kafka::uses_share_groups(*risks.scenario)) ||
+        return (harm.column == RiskColumn::skipped && !kafka::uses_share_groups(risks.scenario)) ||
                (harm.column == RiskColumn::unprocessed && !has_consumer);
     });
     return shown;
@@ -97,18 +98,16 @@ char const* mark_against(RiskCounts const& base, RiskCounts const& row, Harm con
 Table risk_table(Risks const& risks)
 {
     using Is = TableColumn::Is;
-    Table table;
-    table.columns.push_back({"", "configuration", Is::text});
+    std::vector<MetricColumn<RiskCounts>> columns{
+        {{"", "configuration", Is::text},
+         [&](RiskCounts const& row) { return risks.name(row.index); }}};
     for (Harm const& harm : shown_columns(risks))
-        table.columns.push_back({with_bound(harm, harm.title, risks.bound), harm.key, Is::text});
-    for (RiskCounts const& row : risks.rows) {
-        TableRow& cells = table.rows.emplace_back();
-        cells.cells.emplace_back(risks.name(row));
-        for (Harm const& harm : shown_columns(risks))
-            cells.cells.emplace_back(probability_text(row.of(harm.column).runs, row.runs) +
-                                     mark_against(risks.rows.front(), row, harm));
-    }
-    return table;
+        columns.push_back({{with_bound(harm, harm.title, risks.bound), harm.key, Is::text},
+                           [&, harm](RiskCounts const& row) {
+                               return probability_text(row.of(harm.column).runs, row.runs) +
+                                      mark_against(risks.rows.front(), row, harm);
+                           }});
+    return comparison_table(risks.rows, columns);
 }
 
 // "None of 200 runs lost acknowledged records: the probability is below 1.8 %."
@@ -133,21 +132,13 @@ std::string runs_description(Risks const& risks)
             has_marks = has_marks || *mark_against(risks.rows.front(), row, harm) != '\0';
     return fmt::format(
         "Each run simulates {}. Ranges and bounds are 95 % confidence intervals.{}",
-        kafka::words::brief(risks.scenario->run.duration),
+        kafka::words::brief(risks.scenario.run.duration),
         has_marks
             ? " Compared with the first row, - is significantly worse and + significantly better."
             : "");
 }
 
 std::string without_markup(std::string const& text) { return text; }
-
-std::string trial_options(Trial const& trial)
-{
-    std::string text;
-    for (std::string const& set : trial.sets)
-        text += " --set " + shell_word(set);
-    return text;
-}
 
 // The command for one example run, or with `verbose` for each configuration and harm.
 std::string example_commands(Risks const& risks, bool verbose)
@@ -157,9 +148,9 @@ std::string example_commands(Risks const& risks, bool verbose)
         for (Harm const& harm : shown_columns(risks))
             if (std::optional<std::uint64_t> const seed = row.of(harm.column).seed;
                 seed && (verbose || text.empty()))
-                text += fmt::format("  {}, {}:\n    {}\n", risks.name(row),
+                text += fmt::format("  {}, {}:\n    {}\n", risks.name(row.index),
                                     with_bound(harm, harm.title, risks.bound),
-                                    risks.command(row, *seed));
+                                    risks.command(row.index, *seed));
     return text.empty() ? text : "\n" + text;
 }
 
@@ -195,25 +186,20 @@ void RiskCounts::add(RunRecord const& run, sim::Duration bound, RiskCounts const
         hits.at(i).differing += hits.at(i).in_latest_run != first.hits.at(i).in_latest_run ? 1 : 0;
 }
 
-std::string Risks::name(RiskCounts const& row, char const* baseline) const
+Risks::Risks(Comparison comparison, sim::Duration outage_bound)
+    : Comparison(std::move(comparison)),
+      faults(summarize_faults(*sweep.variants.front().scenario, grid)),
+      bound(outage_bound)
 {
-    std::string text;
-    for (std::size_t i = 0; i < grid.keys.size(); ++i)
-        if (!row.trial.values[i].empty())
-            text +=
-                fmt::format("{}{}={}", text.empty() ? "" : ", ", grid.keys[i], row.trial.values[i]);
-    return text.empty() ? baseline : sim::one_line(text);
+    faults.default_chaos = sweep.settings != given_settings && !faults.varied;
+    for (std::size_t row = 0; row < sweep.variants.size(); ++row)
+        rows.emplace_back().index = row;
 }
 
-std::string Risks::command(RiskCounts const& row, std::uint64_t seed) const
+std::string Risks::explore_command(std::size_t row) const
 {
-    return fmt::format("odradek run {} --seed {}{}{}", shell_word(file), seed, settings,
-                       trial_options(row.trial));
-}
-
-std::string Risks::explore_command(RiskCounts const& row) const
-{
-    return "odradek explore " + shell_word(file) + explore_settings + trial_options(row.trial);
+    return "odradek explore " + shell_word(sweep.file) + sweep.options + given_settings +
+           sweep.variants[row].settings;
 }
 
 std::string risk_faults_text(Risks const& risks)
@@ -229,11 +215,11 @@ std::string risk_ties_text(Risks const& risks)
 
 std::string risks_text(Risks const& risks, bool verbose, Paint const& paint)
 {
-    if (risks.rows.empty() || risks.rows.front().runs == 0)
+    if (risks.rows.front().runs == 0)
         return "no run was completed\n";
     RiskCounts const& first = risks.rows.front();
-    std::string text = fmt::format("{}, {}\n\n", paint.strong(sim::one_line(risks.scenario->name)),
-                                   risks.name(first));
+    std::string text =
+        fmt::format("{}, {}\n\n", paint.strong(sim::one_line(risks.scenario.name)), risks.name(0));
     text += risk_faults_text(risks);
     for (Harm const& harm : shown_columns(risks))
         if (harm.column < RiskColumn::failed_sends || first.of(harm.column).runs != 0)
@@ -261,9 +247,9 @@ std::string risks_markdown(Risks const& risks)
 std::string risks_json(Risks const& risks)
 {
     Json json{{"schema", "odradek/risk/1"},
-              {"scenario", risks.scenario->name},
-              {"kafka", kafka::to_string(risks.scenario->run.kafka)},
-              {"durationNs", risks.scenario->run.duration.ns},
+              {"scenario", risks.scenario.name},
+              {"kafka", kafka::to_string(risks.scenario.run.kafka)},
+              {"durationNs", risks.scenario.run.duration.ns},
               {"outageAboveNs", risks.bound.ns},
               {"confidence", 0.95},
               {"faults",
@@ -274,12 +260,9 @@ std::string risks_json(Risks const& risks)
                 {"varied", risks.faults.varied}}},
               {"configurations", Json::array()}};
     for (RiskCounts const& row : risks.rows) {
-        Json entry{{"settings", Json::object()}, {"runs", row.runs}};
+        Json entry{{"settings", risks.settings_json(row.index)}, {"runs", row.runs}};
         if (row.unfinished != 0)
             entry["unfinished"] = row.unfinished;
-        for (std::size_t i = 0; i < risks.grid.keys.size(); ++i)
-            if (!row.trial.values[i].empty())
-                entry["settings"][risks.grid.keys[i]] = row.trial.values[i];
         for (Harm const& harm : shown_columns(risks)) {
             Hits const& hits = row.of(harm.column);
             Interval const interval = interval_of(hits.runs, row.runs);
@@ -288,7 +271,7 @@ std::string risks_json(Risks const& risks)
                 entry[harm.key]["differingSeeds"] = hits.differing;
             if (hits.seed) {
                 entry[harm.key]["seed"] = std::to_string(*hits.seed);
-                entry[harm.key]["repeat"] = risks.command(row, *hits.seed);
+                entry[harm.key]["repeat"] = risks.command(row.index, *hits.seed);
             }
         }
         if (row.compared != 0)
@@ -296,9 +279,9 @@ std::string risks_json(Risks const& risks)
         if (auto const& longest = row.longest_delay) {
             entry["longestDelay"] = delay_json(longest->delay);
             entry["longestDelay"]["workload"] = longest->workload;
-            entry["longestDelay"]["repeat"] = risks.command(row, longest->seed);
+            entry["longestDelay"]["repeat"] = risks.command(row.index, longest->seed);
         }
-        entry["explore"] = risks.explore_command(row);
+        entry["explore"] = risks.explore_command(row.index);
         json["configurations"].push_back(std::move(entry));
     }
     if (TieWarning const ties = tie_warning(risks, without_markup); !ties.text.empty())
@@ -313,7 +296,7 @@ std::string risks_csv(Risks const& risks)
         text += fmt::format(",{0},{0}Low,{0}High", harm.key);
     text += "\n";
     for (RiskCounts const& row : risks.rows) {
-        text += fmt::format("{},{}", csv_cell(risks.name(row, "as it is")), row.runs);
+        text += fmt::format("{},{}", csv_cell(risks.name(row.index, "as it is")), row.runs);
         for (Harm const& harm : shown_columns(risks)) {
             Interval const interval = interval_of(row.of(harm.column).runs, row.runs);
             text += fmt::format(",{},{:.5f},{:.5f}", row.of(harm.column).runs, interval.low,

@@ -12,8 +12,7 @@
 #include "sim/time.h"
 #include "tools/cli/commands/risk/fault_summary.h"
 #include "tools/cli/output/terminal.h"
-#include "tools/cli/runner/runs/one_run.h"
-#include "tools/cli/runner/trials/grid.h"
+#include "tools/cli/runner/trials/comparison.h"
 
 namespace odradek::cli {
 
@@ -46,7 +45,7 @@ inline constexpr std::size_t risk_columns = 6;
 
 // The runs of one configuration.
 struct RiskCounts {
-    Trial trial;
+    std::size_t index{0};
     std::uint64_t runs{0};
     std::array<Hits, risk_columns> hits{};
     std::uint64_t unfinished{0};  // Runs that ended without record counts; excluded from `runs`.
@@ -68,19 +67,14 @@ struct RiskCounts {
     void add(RunRecord const& run, sim::Duration bound, RiskCounts const& first);
 };
 
-struct Risks {
-    std::string file;
-    kafka::Scenario const* scenario{nullptr};
-    std::string settings;          // The shell-quoted " --set ..." options common to all rows.
-    std::string explore_settings;  // The same without the default chaos.
+struct Risks : Comparison {
+    Risks(Comparison comparison, sim::Duration outage_bound);
+
     FaultSummary faults;
     sim::Duration bound;  // Only a longer write outage counts.
-    Grid grid;
     std::vector<RiskCounts> rows;
 
-    std::string name(RiskCounts const& row, char const* baseline = "baseline") const;  // "acks=1"
-    std::string command(RiskCounts const& row, std::uint64_t seed) const;
-    std::string explore_command(RiskCounts const& row) const;
+    std::string explore_command(std::size_t row) const;  // It has no default chaos.
 };
 
 // Parts of risks_text() that also go to stderr.

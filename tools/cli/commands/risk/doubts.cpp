@@ -6,6 +6,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/trace/one_line.h"
+#include "tools/cli/host/user_error.h"
+
 namespace odradek::cli {
 
 namespace {
@@ -86,17 +89,24 @@ Grid default_risk_grid(kafka::Scenario const& scenario)
     return grid;
 }
 
-std::string default_chaos_setting(kafka::Scenario const& scenario)
+std::vector<std::string> risk_settings(kafka::Scenario const& scenario)
 {
+    if (std::ranges::none_of(scenario.workloads, [](kafka::Workload const& workload) {
+            return std::holds_alternative<kafka::ProducerWorkload>(workload.is) ||
+                   std::holds_alternative<kafka::TransformWorkload>(workload.is);
+        }))
+        throw usage_error(fmt::format("{}: the scenario has no producer, so no records can be lost",
+                                      sim::one_line(scenario.name)),
+                          "add a workload of type producer");
     auto const is_fault = [](kafka::Step const& step) {
         if (step.action.verb == kafka::Verb::move_replica)
             return false;
         return !step.action.target.empty() || !step.action.between.empty() ||
                step.action.verb == kafka::Verb::remote_store;
     };
-    bool const has_faults =
-        scenario.chaos || std::any_of(scenario.timeline.begin(), scenario.timeline.end(), is_fault);
-    return has_faults ? std::string{} : "/chaos={\"profile\":\"moderate\"}";
+    if (scenario.chaos || std::ranges::any_of(scenario.timeline, is_fault))
+        return {};
+    return {R"(/chaos={"profile":"moderate"})"};
 }
 
 }  // namespace odradek::cli

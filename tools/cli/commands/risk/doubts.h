@@ -13,8 +13,8 @@ namespace odradek::cli {
 // unclean elections and racks.
 Grid default_risk_grid(kafka::Scenario const& scenario);
 
-// A --set value that adds faults to a scenario without any, which would otherwise show no risk.
-// Empty if the scenario has faults.
-std::string default_chaos_setting(kafka::Scenario const& scenario);
+// The --set value that adds faults to a scenario without any, which would otherwise show no risk.
+// Throws a UserError if the scenario writes no records.
+std::vector<std::string> risk_settings(kafka::Scenario const& scenario);
 
 }  // namespace odradek::cli

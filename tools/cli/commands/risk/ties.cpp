@@ -25,11 +25,11 @@ std::string tie_caveat(FaultSummary const& faults, std::uint64_t seeds)
 
 // Whether the rows differ in failed sends, and only in the producer's retry and buffer settings.
 // With other settings, failed sends may just be rejected unsafe writes, so they do not break a tie.
-bool differs_in_delivery(RiskCounts const& row, RiskCounts const& first, Grid const& grid)
+bool differs_in_delivery(RiskCounts const& row, Grid const& grid)
 {
     for (std::size_t i = 0; i < grid.keys.size(); ++i)
-        if (row.trial.values[i] != first.trial.values[i] && !grid.keys[i].ends_with("retries") &&
-            !grid.keys[i].ends_with("delivery.timeout.ms") &&
+        if (grid.trials[row.index].values[i] != grid.trials.front().values[i] &&
+            !grid.keys[i].ends_with("retries") && !grid.keys[i].ends_with("delivery.timeout.ms") &&
             !grid.keys[i].ends_with("max.block.ms") &&
             !grid.keys[i].ends_with("retry.backoff.ms") && !grid.keys[i].ends_with("buffer.memory"))
             return false;
@@ -53,10 +53,10 @@ TieWarning tie_warning(Risks const& risks, QuoteText quote)
     for (RiskCounts const& row : risks.rows) {
         // A tie in loss alone counts too: with fewer outages, an unsafe setting even looks better.
         if (row.compared == 0 || row.of(RiskColumn::loss).differing != 0 ||
-            differs_in_delivery(row, risks.rows.front(), risks.grid))
+            differs_in_delivery(row, risks.grid))
             continue;
         bool const differs = std::ranges::any_of(row.hits, &Hits::differing);
-        (differs ? equal_loss : equal).push_back(risks.name(row));
+        (differs ? equal_loss : equal).push_back(risks.name(row.index));
         seeds = std::min(seeds, row.compared);
         if (example == nullptr)
             example = &row;
@@ -65,14 +65,14 @@ TieWarning tie_warning(Risks const& risks, QuoteText quote)
         return {};
     std::string text =
         fmt::format("These faults did not tell the following settings apart from {}.",
-                    quote(risks.name(risks.rows.front(), "the baseline")));
+                    quote(risks.name(0, "the baseline")));
     if (!equal.empty())
         text += fmt::format(" Tied in every column: {}.", abridged_list(equal, quote));
     if (!equal_loss.empty())
         text += fmt::format(" Tied in data loss: {}.", abridged_list(equal_loss, quote));
     return {fmt::format("{} {} To search for faults that break {}, run:", text,
-                        tie_caveat(risks.faults, seeds), quote(risks.name(*example))),
-            risks.explore_command(*example)};
+                        tie_caveat(risks.faults, seeds), quote(risks.name(example->index))),
+            risks.explore_command(example->index)};
 }
 
 }  // namespace odradek::cli

@@ -1,1 +1,1 @@
-sources += files('bottleneck.cpp', 'data.cpp', 'row.cpp', 'text.cpp', 'tune.cpp')
+sources += files('bottleneck.cpp', 'tune.cpp', 'tuning.cpp')

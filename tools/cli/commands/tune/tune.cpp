@@ -3,110 +3,43 @@
 #include <algorithm>
 #include <cstdio>
 #include <optional>
-#include <utility>
 
 #include <fmt/format.h>
 
-#include "tools/cli/commands/tune/table.h"
+#include "tools/cli/commands/tune/tuning.h"
 #include "tools/cli/host/signals.h"
-#include "tools/cli/host/user_error.h"
-#include "tools/cli/output/terminal.h"
 #include "tools/cli/output/values.h"
-#include "tools/cli/runner/loading/load.h"
 #include "tools/cli/runner/options/verb.h"
-#include "tools/cli/runner/runs/campaign_runner.h"
-#include "tools/cli/runner/trials/read_for_trial.h"
 
 namespace odradek::cli {
 
-namespace {
-
-struct TuneArguments : ScenarioArguments {
-    std::vector<std::string> tries;
-};
-
-using kafka::Scenario;
-using ScenarioRef = std::shared_ptr<Scenario const>;
-
-// An invalid trial is skipped if it is a default one, and is an error if the user requested it.
-std::optional<std::vector<ScenarioRef>> scenarios_of(ScenarioText const& text,
-                                                     TuneArguments const& arguments, Grid& grid)
+static ExitCode tune(ComparisonArguments const& arguments)
 {
-    std::vector<ScenarioRef> scenarios;
-    std::vector<Trial> possible;
-    for (Trial& trial : grid.trials) {
-        std::optional<Scenario> scenario =
-            read_for_trial(text, arguments, trial.sets,
-                           grid.one_at_a_time ? DiagnosticLevel::nothing : DiagnosticLevel::errors);
-        if (!scenario && !grid.one_at_a_time)
-            return {};
-        if (!scenario)
-            continue;
-        scenarios.push_back(std::make_shared<Scenario const>(std::move(*scenario)));
-        possible.push_back(std::move(trial));
-    }
-    grid.trials = std::move(possible);
-    return scenarios;
-}
-
-}  // namespace
-
-static ExitCode tune(TuneArguments const& original)
-{
-    if (original.files.size() != 1)
-        throw usage_error(original.files.empty()
-                              ? std::string{"tune needs a scenario file"}
-                              : fmt::format("unexpected argument \"{}\"", original.files[1]),
-                          "try `odradek tune producer-perf-test --try acks=1,all`");
-    choose("--format", original.format, {"text", "json", "csv"});
-    TuneArguments arguments = original;
-    arguments.set.emplace_back("/sweep={}");  // A sweep would override the trial values.
-    ScenarioText const text = find_scenario(arguments.files.front());  // Once: it may be stdin.
-    std::optional<Scenario> const file =
-        read_for_trial(text, arguments, {}, DiagnosticLevel::errors_and_warnings);
-    if (!file)
+    choose("--format", arguments.format, {"text", "json", "csv"});
+    std::optional<Comparison> const comparison =
+        plan_comparison(arguments, {.command = "tune",
+                                    .example = "producer-perf-test --try acks=1,all",
+                                    .default_seeds = "1",
+                                    .settings = machines_for_all,
+                                    .default_grid = default_tuning_grid});
+    if (!comparison)
         return ExitCode::invalid;
-    for (std::string& set : machines_for_all(*file))
-        arguments.set.push_back(std::move(set));
-    std::vector<Knob> knobs;
-    for (std::string const& knob : arguments.tries)
-        knobs.push_back(read_knob(knob, *file));
-
-    Tuning tuning;
-    tuning.file = arguments.files.front();
-    tuning.scenario = &*file;
-    tuning.seed =
-        arguments.seed.empty() ? file->run.seed.value_or(1) : read_seed("--seed", arguments.seed);
-    for (std::string const& set : arguments.set)
-        tuning.settings += " --set " + shell_word(set);
-    tuning.grid = knobs.empty() ? default_tuning_grid(*file) : every_combination(knobs, "--try", 1'000);
-    std::optional<std::vector<ScenarioRef>> scenarios = scenarios_of(text, arguments, tuning.grid);
-    if (!scenarios)
-        return ExitCode::invalid;
+    TunedRows rows;
     CampaignRunner runner(read_jobs(arguments.jobs), arguments.quiet);
-    runner.run(
-        scenarios->size(),
-        [&](std::size_t i) {
-            return run_one(
-                {.scenario = (*scenarios)[i], .seed = tuning.seed, .tracks_delays = true},
-                runner.watch);
-        },
-        [&](std::size_t i, RunRecord const& record) {
-            tuning.rows.push_back(row_of(tuning.grid.trials[i], *(*scenarios)[i], record));
-        });
-    fmt::print("{}", arguments.format == "json" ? tuning_json(tuning)
+    comparison->run(runner, [&](RunRecord const& run) { rows.emplace_back(*comparison, run); });
+    fmt::print("{}", arguments.format == "json" ? tuning_json(*comparison, rows)
                      : arguments.format == "csv"
-                         ? tuning_csv(tuning)
-                         : tuning_text(tuning, arguments.verbose,
+                         ? tuning_csv(*comparison, rows)
+                         : tuning_text(*comparison, rows, arguments.verbose,
                                        Paint{shows_color(arguments.color, stdout)}));
     if (interrupted_flag())
         return ExitCode::interrupted;
-    bool const broken = std::any_of(tuning.rows.begin(), tuning.rows.end(),
-                                    [](TunedRow const& row) { return !row.error.empty(); });
-    return broken ? ExitCode::internal : ExitCode::held;
+    return std::ranges::all_of(rows, [](TunedRow const& row) { return row.error.empty(); })
+               ? ExitCode::held
+               : ExitCode::internal;
 }
 
-static void tune_options(Options& options, TuneArguments& a)
+static void tune_options(Options& options, ComparisonArguments& a)
 {
     options.value("FILE", a.files, "FILE",
                   "Scenario to tune: a file or the name of a built-in example.");

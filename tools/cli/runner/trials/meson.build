@@ -1,1 +1,1 @@
-sources += files('grid.cpp', 'interval.cpp', 'read_for_trial.cpp')
+sources += files('comparison.cpp', 'grid.cpp', 'interval.cpp')
