@@ -31,13 +31,15 @@ class Components(unittest.TestCase):
     def test_the_base_program_runs_every_kind_of_scenario(self):
         for line in ("--help", "explian", "invariants", "run first-failure --story",
                      "run leader-crash --out out", "run tiered-steady-state",
-                     "run share-first-member", "run move-replica", "validate move-replica"):
+                     "run share-first-member", "run move-replica", "validate move-replica",
+                     "run leader-crash --seeds 3"):
             with self.subTest(line):
                 self.assertEqual(self.call(BASE, line), self.call(PROGRAM, line))
 
     def test_other_commands_request_the_complete_program(self):
         for line in ("explain first-failure", "new --brokers 5", "help shrink", "serve --help",
-                     "kafka-topics.sh --describe", "completions bash"):
+                     "kafka-topics.sh --describe", "completions bash",
+                     "run leader-crash --client-events events.ndjson"):
             with self.subTest(line):
                 self.assertEqual(self.call(BASE, line),
                                  (*self.call(PROGRAM, line)[:2], ["--complete"]))

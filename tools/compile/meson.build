@@ -45,6 +45,7 @@ units = [
   ['assess', 'cli', 'g', ['tools/assess', 'tools/cli/commands/assess']],
   ['explore', 'cli', 'g', ['tools/assess/explore', 'tools/cli/commands/explore']],
   ['campaigns', 'cli', 'g', ['tools/cli/commands/check',
+    'tools/cli/commands/run/client_events.cpp',
     'tools/cli/commands/risk', 'tools/cli/commands/shrink', 'tools/cli/commands/sweep',
     'tools/cli/commands/tune', 'tools/cli/report/campaign', 'tools/cli/runner/campaign',
     'tools/cli/runner/shrinking', 'tools/cli/runner/trials']],

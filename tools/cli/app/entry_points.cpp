@@ -42,6 +42,7 @@ void read_in_complete_program(Arguments&... /*unused*/)
 
 constexpr EntryPoints entry_points{
     .run_reports = is_complete ? write_run_reports : nullptr,
+    .run_client_events = is_complete ? client_events : nullptr,
     .real_run = is_complete && has_real ? run_beside_real : nullptr,
     .real_sweep = is_complete && has_real ? sweep_on_real_kafka : nullptr,
     .real_shrink = is_complete && has_real ? shrink_on_real_kafka : nullptr,

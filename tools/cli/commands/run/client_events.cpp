@@ -1,5 +1,6 @@
-#include "tools/cli/commands/run/client_events.h"
-
+// `run --client-events FILE`: what the clients did and were told, one JSON object per line. The
+// events come straight from the observations, so a program that reads them is independent of the
+// checkers. tools/manual/reference/results.md describes the format.
 #include <cstdint>
 #include <string_view>
 #include <utility>
@@ -14,6 +15,8 @@
 #include "model/base/protocol/internal_topics.h"
 #include "model/base/record_bytes/control_record.h"
 #include "model/cluster/cluster.h"
+#include "tools/cli/runner/runs/entry_points.h"
+#include "tools/cli/runner/runs/one_run.h"
 
 namespace odradek::cli {
 

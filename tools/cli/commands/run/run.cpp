@@ -7,7 +7,6 @@
 
 #include <fmt/format.h>
 
-#include "tools/cli/commands/run/client_events.h"
 #include "tools/cli/commands/run/reckoning.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
@@ -155,8 +154,9 @@ RunRecord run_seed(std::size_t run, Sweep const& sweep, RunArguments const& argu
             check_reckoning(record, request, watch.interrupted);
         if (!arguments.client_events.empty() && record.outcome != Outcome::broken &&
             record.outcome != Outcome::interrupted)
-            keep_write_error(
-                record, [&] { write_output(arguments.client_events, client_events(request)); });
+            keep_write_error(record, [&] {
+                write_output(arguments.client_events, entry_points.run_client_events(request));
+            });
     };
     return execute_run(sweep, run, plan, watch);
 }
@@ -256,7 +256,8 @@ ExitCode run_as_told(RunArguments const& arguments)
 static ExitCode run(RunArguments const& arguments)
 {
     require_real_support(arguments);
-    if (!arguments.reports.empty() || is_plugin_backend(arguments.backend))
+    if (!arguments.reports.empty() || !arguments.client_events.empty() ||
+        is_plugin_backend(arguments.backend))
         require_complete_program();
     return run_as_told(with_file_after_share(arguments));
 }

@@ -26,6 +26,7 @@ struct RealVisitOptions;
 struct Report;
 struct ReportFile;
 struct RunArguments;
+struct RunRequest;
 struct ScenarioArguments;
 struct ShrinkArguments;
 struct SweepArguments;
@@ -34,6 +35,8 @@ struct Visit;
 // `run --report`.
 void write_run_reports(std::vector<ReportFile> const& files, Report const& report,
                        RunArguments const& arguments, std::optional<sim::Instant> until);
+// `run --client-events`. Repeats the run to its end.
+std::string client_events(RunRequest const& request);
 // The commands with --real.
 ExitCode sweep_on_real_kafka(SweepArguments const& arguments);
 ExitCode shrink_on_real_kafka(ShrinkArguments const& arguments);
@@ -48,6 +51,7 @@ std::string real_confirmation_obstacle(kafka::Scenario const& scenario,
 
 struct EntryPoints {
     decltype(&write_run_reports) run_reports;
+    decltype(&client_events) run_client_events;
     decltype(&run_beside_real) real_run;
     decltype(&sweep_on_real_kafka) real_sweep;
     decltype(&shrink_on_real_kafka) real_shrink;
