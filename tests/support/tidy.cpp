@@ -60,8 +60,9 @@ std::vector<Home> const& homes()
          true,
          "JSON lives in model/scenario*, model/base/config*, model/report* and tools"},
         {"nlohmann/",
-         {"model/scenario", "model/base/config", "model/report", "model/serving/formats/", "tools/",
-          "tests/"},
+         {"model/scenario", "model/base/config", "model/report", "model/serving/formats/",
+          "model/analysis/history/json_tokens.cpp",
+          "model/serving/application/flows/id_location.cpp", "tools/", "tests/"},
          false,
          "JSON lives in the .cpp of model/scenario*, model/base/config*, model/report* and "
          "in tools; a header takes nlohmann/json_fwd.hpp"},

@@ -1,6 +1,6 @@
 #include "model/analysis/history/edn.h"
 
-#include "model/analysis/history/json_cursor.h"
+#include "model/analysis/history/malformed.h"
 
 namespace odradek::kafka::history {
 

@@ -10,7 +10,7 @@ namespace odradek::kafka::history {
 bool is_edn(std::string_view line);
 
 // `{"type":"ok","value":[["send",5,[0,1]]]}`. Keywords and symbols become texts; lists, vectors and
-// sets lists; tags go. Throws Malformed (json_cursor.h).
+// sets lists; tags go. Throws Malformed (malformed.h).
 std::string json_of_edn(std::string_view line);
 
 }  // namespace odradek::kafka::history

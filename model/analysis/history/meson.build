@@ -4,7 +4,7 @@ sources += files(
   'dependencies.cpp',
   'edn.cpp',
   'evidence.cpp',
-  'json_cursor.cpp',
+  'json_tokens.cpp',
   'jumps.cpp',
   'kinds.cpp',
   'line_order.cpp',

@@ -8,7 +8,6 @@
 
 #include <fmt/format.h>
 
-#include "model/analysis/history/json_cursor.h"
 #include "model/base/text/spelling.h"
 
 namespace odradek::kafka::history {
@@ -71,18 +70,34 @@ constexpr char const* in_a_poll = R"(as in ["poll",{"x":[[3,"b"]]}])";
 constexpr char const* in_dropped = R"(as in {"x":["a"]}, listing the values removed from log x)";
 constexpr char const* in_rebalances = R"(as in [{"keys":["x"]}])";
 
+// Parses the object at `at`, and returns the position of the next one, or the line's end.
+std::size_t parse_operation(JsonTokens& json, std::string_view line, std::size_t at)
+{
+    at = std::min(line.find_first_not_of(" \t\r", at), line.size());
+    if (line.substr(at).starts_with('['))
+        throw Malformed{at, "found a list, but expected one object per line",
+                        "convert a JSON array with `jq -c '.[]'`"};
+    if (!line.substr(at).starts_with('{'))
+        throw Malformed{at,
+                        fmt::format("found {}, but expected '{{' at the start of an operation",
+                                    describe_json_token(line, at)),
+                        {},
+                        at == line.size()};
+    std::size_t const end = json.parse(line, at);
+    if (end < line.size() && line[end] != '{')
+        throw Malformed{end,
+                        "found " + describe_json_token(line, end) + " after the end of the object",
+                        "write one object per line"};
+    return end;
+}
+
 // One line on its way.
 class Line {
 public:
-    Line(std::string_view text, std::size_t begin, History& history, Account& account,
+    Line(JsonTokens& json, std::size_t begin, History& history, Account& account,
          std::vector<KeyId>& rebalanced)
-        : cursor_(text),
-          begin_(begin),
-          history_(history),
-          account_(account),
-          rebalanced_(rebalanced)
+        : json_(json), begin_(begin), history_(history), account_(account), rebalanced_(rebalanced)
     {
-        cursor_.go_back(begin);
         account_.told = false;
         account_.sends.clear();
         account_.polls.clear();
@@ -92,29 +107,20 @@ public:
 
     void read()
     {
-        if (cursor_.peek() == '[')
-            cursor_.fail("found a list, but expected one object per line",
-                         "convert a JSON array with `jq -c '.[]'`");
-        cursor_.expect('{', "at the start of an operation");
-        bool more = false;
-        while (cursor_.next_in_object(more)) {
-            std::size_t const at = cursor_.here();
-            std::string_view const name = cursor_.text("a field name");
+        json_.take('{');
+        while (!json_.take('}')) {
+            std::size_t const at = json_.here();
+            std::string_view const name = json_.text("a field name");
             auto const known = std::find_if(fields.begin(), fields.end(),
                                             [&](auto const& row) { return row.first == name; });
             Field const field = known != fields.end() ? known->second : Field::other;
             if (has(field) && field != Field::other)
                 throw Malformed{at, fmt::format("duplicate field \"{}\"", name)};
             seen_ |= 1U << static_cast<unsigned>(field);
-            cursor_.expect(':', "after the field name");
             read_field(field);
         }
-        if (cursor_.peek() != '{')
-            cursor_.end();
-        end_ = cursor_.here();
     }
 
-    std::size_t end() const { return end_; }
     Moment moment() const { return {process_, index_, given_time_, type_ == Type::invoke}; }
 
     // Everything is read: it becomes an event of the history.
@@ -125,7 +131,7 @@ public:
                             R"(add "process":0 for the first client)"};
         if (!process_) {
             if (unknown_function_ == dropped && value_at_) {
-                cursor_.go_back(*value_at_);
+                json_.go_to(*value_at_);
                 read_dropped();
             }
             return;
@@ -142,7 +148,7 @@ public:
             return;
         }
         if (value_at_) {
-            cursor_.go_back(*value_at_);
+            json_.go_to(*value_at_);
             read_value();
         }
         if (Account const* const open = history_.open(*process_)) {
@@ -187,23 +193,23 @@ private:
 
     void read_field(Field field)
     {
-        std::size_t const at = cursor_.here();
+        std::size_t const at = json_.here();
         switch (field) {
         case Field::index:
-            index_ = cursor_.integer("the index");
+            index_ = json_.integer("the index");
             return;
         case Field::time:
-            given_time_ = cursor_.integer("the time in ns");
+            given_time_ = json_.integer("the time in ns");
             return;
         case Field::process:
             process_at_ = at;
-            if (char const next = cursor_.peek(); next == '"' || next == 'n')
-                cursor_.scalar("the process");
+            if (char const next = json_.peek(); next == '"' || next == 'n')
+                json_.scalar("the process");
             else
-                process_ = cursor_.integer("the process");
+                process_ = json_.integer("the process");
             return;
         case Field::type:
-            type_ = one_of(types, cursor_.text("the type"), "type", at);
+            type_ = one_of(types, json_.text("the type"), "type", at);
             return;
         case Field::f:
             read_function(at);
@@ -214,20 +220,20 @@ private:
                 read_value();
             } else {
                 value_at_ = at;
-                cursor_.skip();
+                json_.skip();
             }
             return;
         case Field::rebalance_log:
             read_rebalances();
             return;
         case Field::other:
-            cursor_.skip();
+            json_.skip();
         }
     }
 
     void read_function(std::size_t at)
     {
-        std::string_view const name = cursor_.text("the operation name");
+        std::string_view const name = json_.text("the operation name");
         auto const known = std::find_if(functions.begin(), functions.end(),
                                         [&](auto const& row) { return row.first == name; });
         if (known != functions.end())
@@ -239,13 +245,12 @@ private:
 
     void read_value()
     {
-        if (cursor_.take_null())
+        if (json_.take_null())
             return;
         account_.told = true;
-        cursor_.expect('[', is_subscription() ? "at the start of the list of keys"
-                                              : "at the start of the list of sends and polls");
-        bool more = false;
-        for (std::uint32_t step = 0; cursor_.next_in_list(more); ++step)
+        json_.expect('[', is_subscription() ? "at the start of the list of keys"
+                                            : "at the start of the list of sends and polls");
+        for (std::uint32_t step = 0; !json_.take(']'); ++step)
             if (is_subscription())
                 account_.keys.push_back(read_key());
             else
@@ -254,32 +259,29 @@ private:
 
     void read_step(std::uint32_t step)
     {
-        cursor_.expect('[', R"(as in ["send","x","a"] or ["poll"])");
-        std::size_t const at = cursor_.here();
-        bool const sends = one_of(steps, cursor_.text("send or poll"), "step", at);
+        json_.expect('[', R"(as in ["send","x","a"] or ["poll"])");
+        std::size_t const at = json_.here();
+        bool const sends = one_of(steps, json_.text("send or poll"), "step", at);
         if (sends) {
-            cursor_.expect(',', in_a_send);
+            json_.expect_another_element(in_a_send);
             KeyId const key = read_key();
-            cursor_.expect(',', in_a_send);
-            account_.sends.push_back(cursor_.peek() == '['
+            json_.expect_another_element(in_a_send);
+            account_.sends.push_back(json_.peek() == '['
                                          ? read_pair(key, step)
                                          : Touch{no_offset, read_message(key), step});
-        } else if (cursor_.take(',') && !cursor_.take_null()) {
+        } else if (json_.peek() != ']' && !json_.take_null()) {
             read_polled(step);
         }
-        cursor_.expect(']', sends ? "at the end of the send" : "at the end of the poll");
+        json_.expect(']', sends ? "at the end of the send" : "at the end of the poll");
     }
 
     void read_polled(std::uint32_t step)
     {
-        cursor_.expect('{', in_a_poll);
-        bool more_keys = false;
-        while (cursor_.next_in_object(more_keys)) {
-            KeyId const key = history_.key(cursor_.text("a key"), false);
-            cursor_.expect(':', in_a_poll);
-            cursor_.expect('[', in_a_poll);
-            bool more = false;
-            while (cursor_.next_in_list(more))
+        json_.expect('{', in_a_poll);
+        while (!json_.take('}')) {
+            KeyId const key = history_.key(json_.text("a key"), false);
+            json_.expect('[', in_a_poll);
+            while (!json_.take(']'))
                 account_.polls.push_back(read_pair(key, step));
         }
     }
@@ -287,14 +289,11 @@ private:
     // {"x":["a","b"]}
     void read_dropped()
     {
-        cursor_.expect('{', in_dropped);
-        bool more_keys = false;
-        while (cursor_.next_in_object(more_keys)) {
-            KeyId const key = history_.key(cursor_.text("a key"), false);
-            cursor_.expect(':', in_dropped);
-            cursor_.expect('[', in_dropped);
-            bool more = false;
-            while (cursor_.next_in_list(more))
+        json_.expect('{', in_dropped);
+        while (!json_.take('}')) {
+            KeyId const key = history_.key(json_.text("a key"), false);
+            json_.expect('[', in_dropped);
+            while (!json_.take(']'))
                 history_.drop(read_message(key));
         }
     }
@@ -304,54 +303,49 @@ private:
     {
         Touch touch;
         touch.step = step;
-        cursor_.expect('[', R"(as in [3,"b"], an offset and a value)");
-        std::size_t const at = cursor_.here();
-        if (!cursor_.take_null())
-            touch.offset = Offset{cursor_.integer("the offset")};
+        json_.expect('[', R"(as in [3,"b"], an offset and a value)");
+        std::size_t const at = json_.here();
+        if (!json_.take_null())
+            touch.offset = Offset{json_.integer("the offset")};
         if (touch.offset < no_offset)
             throw Malformed{at, fmt::format("invalid offset {}", touch.offset.value),
                             "use null for an unknown offset"};
-        cursor_.expect(',', "between an offset and its value");
+        json_.expect_another_element("between an offset and its value");
         touch.message = read_message(key);
-        cursor_.expect(']', "after an offset and its value");
+        json_.expect(']', "after an offset and its value");
         return touch;
     }
 
-    MessageId read_message(KeyId key) { return history_.message(key, cursor_.scalar("a value")); }
+    MessageId read_message(KeyId key) { return history_.message(key, json_.scalar("a value")); }
 
     KeyId read_key()
     {
-        bool const is_text = cursor_.peek() == '"';
-        return history_.key(is_text ? cursor_.text("a key") : cursor_.scalar("a key"), !is_text);
+        bool const is_text = json_.peek() == '"';
+        return history_.key(is_text ? json_.text("a key") : json_.scalar("a key"), !is_text);
     }
 
     void read_rebalances()
     {
-        if (cursor_.take_null())
+        if (json_.take_null())
             return;
-        cursor_.expect('[', in_rebalances);
-        bool more = false;
-        while (cursor_.next_in_list(more)) {
-            cursor_.expect('{', in_rebalances);
-            bool more_fields = false;
-            while (cursor_.next_in_object(more_fields)) {
-                bool const names_keys = cursor_.text("a field name") == "keys";
-                cursor_.expect(':', in_rebalances);
+        json_.expect('[', in_rebalances);
+        while (!json_.take(']')) {
+            json_.expect('{', in_rebalances);
+            while (!json_.take('}')) {
+                bool const names_keys = json_.text("a field name") == "keys";
                 if (!names_keys) {
-                    cursor_.skip();
+                    json_.skip();
                     continue;
                 }
-                cursor_.expect('[', in_rebalances);
-                bool more_keys = false;
-                while (cursor_.next_in_list(more_keys))
+                json_.expect('[', in_rebalances);
+                while (!json_.take(']'))
                     rebalanced_.push_back(read_key());
             }
         }
     }
 
-    JsonCursor cursor_;
+    JsonTokens& json_;
     std::size_t begin_;
-    std::size_t end_{0};
     History& history_;
     Account& account_;
     std::vector<KeyId>& rebalanced_;
@@ -371,36 +365,34 @@ private:
 
 Moment read_moment(std::string_view line, std::size_t& at)
 {
-    JsonCursor cursor(line);
-    cursor.go_back(at);
+    JsonTokens json;
+    at = parse_operation(json, line, at);
     Moment moment;
-    cursor.expect('{', "at the start of an operation");
-    bool more = false;
-    while (cursor.next_in_object(more)) {
-        std::string_view const name = cursor.text("a field name");
+    json.take('{');
+    while (!json.take('}')) {
+        std::string_view const name = json.text("a field name");
         bool const is_process = name == "process";
         bool const is_index = name == "index";
         bool const is_time = name == "time";
         bool const is_type = name == "type";
-        cursor.expect(':', "after the field name");
-        char const next = cursor.peek();
+        char const next = json.peek();
         bool const is_number = next == '-' || (next >= '0' && next <= '9');
         if (is_number && (is_process || is_index || is_time))
             (is_process ? moment.process
              : is_index ? moment.index
-                        : moment.time) = cursor.integer("a number");
+                        : moment.time) = json.integer("a number");
         else if (is_type && next == '"')
-            moment.begins = cursor.text("the type") == "invoke";
+            moment.begins = json.text("the type") == "invoke";
         else
-            cursor.skip();
+            json.skip();
     }
-    at = cursor.here();
     return moment;
 }
 
 std::size_t OperationLines::read(std::string_view text, std::size_t at, std::int64_t number)
 {
-    Line line(text, at, history_, account_, rebalanced_);
+    std::size_t const end = parse_operation(json_, text, at);
+    Line line(json_, at, history_, account_, rebalanced_);
     line.read();
     disputed_ = false;
     if (Moment const moment = line.moment(); moment.process) {
@@ -411,7 +403,7 @@ std::size_t OperationLines::read(std::string_view text, std::size_t at, std::int
         last_ = joined(last_, moment);
     }
     line.tell(number, trusts_order_);
-    return line.end();
+    return end;
 }
 
 }  // namespace odradek::kafka::history

@@ -19,13 +19,14 @@
 #include <string_view>
 #include <vector>
 
+#include "model/analysis/history/json_tokens.h"
 #include "model/analysis/history/line_order.h"
 #include "model/check/history/operations.h"
 
 namespace odradek::kafka::history {
 
 // What a line says of its moment, and nothing else of it. `at`: where the object begins, and then
-// where it ends. Throws Malformed (json_cursor.h).
+// where it ends. Throws Malformed (malformed.h).
 Moment read_moment(std::string_view line, std::size_t& at);
 
 class OperationLines {
@@ -43,6 +44,7 @@ public:
 
 private:
     History& history_;
+    JsonTokens json_;
     bool trusts_order_{false};
     Moment last_;
     bool disputed_{false};

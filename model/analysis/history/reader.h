@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/analysis/history/json_cursor.h"
+#include "model/analysis/history/malformed.h"
 #include "model/analysis/history/operation_lines.h"
 #include "model/check/history/operations.h"
 #include "model/scenario/diagnostics.h"

@@ -1,70 +1,93 @@
 #include "model/serving/application/flows/id_location.h"
 
-#include <charconv>
+#include <optional>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
-#include "model/analysis/history/json_cursor.h"
 #include "model/base/record_bytes/batch_writer.h"
 #include "model/scenario/input/passwords.h"
 #include "model/scenario/json.h"
 #include "model/scenario/sections/application.h"
+#include "model/serving/formats/json_values.h"
 #include "model/serving/formats/program_text.h"
 
 namespace odradek::kafka::serving {
 
 namespace {
 
-// The cursor resolves all escapes except those of quotes, backslashes and control characters.
-std::string read_json_string(history::JsonCursor& json)
-{
-    std::string_view const escaped = json.text("a string");
-    std::string text;
-    for (std::size_t i = 0; i < escaped.size(); ++i) {
-        if (unsigned code = 0; escaped.substr(i, 4) == "\\u00" && i + 6 <= escaped.size()) {
-            std::from_chars(escaped.data() + i + 4, escaped.data() + i + 6, code, 16);
-            text += static_cast<char>(code);
-            i += 5;
-            continue;
-        }
-        if (escaped.substr(i, 2) == "\\\\" || escaped.substr(i, 2) == "\\\"")
-            ++i;
-        text += escaped[i];
-    }
-    return text;
-}
+// Finds the scalar at a path in the events of nlohmann's parser. It stops at the event after that
+// scalar, so the rest of a record costs no time and need not be valid.
+class JsonIdFinder {
+public:
+    explicit JsonIdFinder(std::vector<std::string> const& path) : path_(path) {}
 
-bool enter_json_member(history::JsonCursor& json, std::string const& name)
-{
-    bool more = false;
-    if (json.take('[')) {
-        for (std::size_t i = 0; json.next_in_list(more); ++i, json.skip())
-            if (std::to_string(i) == name)
-                return true;
-    } else if (json.take('{')) {
-        for (; json.next_in_object(more); json.skip()) {
-            bool const found = read_json_string(json) == name;
-            json.expect(':', "after a name");
-            if (found)
-                return true;
-        }
+    std::string id() const { return id_.value_or(""); }
+
+    bool null() { return string(""); }
+    bool boolean(bool value) { return string(value ? "true" : "false"); }
+    bool number_integer(std::int64_t value) { return string(std::to_string(value)); }
+    bool number_unsigned(std::uint64_t value) { return string(std::to_string(value)); }
+    bool number_float(auto /*value*/, std::string const& written) { return string(written); }
+    static bool binary(auto const& /*bytes*/) { return false; }
+    bool string(std::string const& text)
+    {
+        if (id_)
+            return false;
+        count_element();
+        if (position_ == path_)
+            id_ = text;
+        return true;
     }
-    return false;
-}
+    bool key(std::string const& name)
+    {
+        position_.back() = name;
+        return !id_;
+    }
+    bool start_object(std::size_t /*size*/) { return open(std::nullopt); }
+    bool start_array(std::size_t /*size*/) { return open(0); }
+    bool end_object() { return close(); }
+    bool end_array() { return close(); }
+    // An error right after the scalar puts it in doubt: 007 begins with the number 0.
+    bool parse_error(std::size_t /*count*/, std::string const& /*token*/, auto const& /*error*/)
+    {
+        id_.reset();
+        return false;
+    }
+
+private:
+    void count_element()
+    {
+        if (indexes_.empty())
+            return;
+        if (std::optional<std::size_t>& next = indexes_.back())
+            position_.back() = std::to_string((*next)++);
+    }
+    bool open(std::optional<std::size_t> first_index)
+    {
+        count_element();
+        position_.emplace_back();
+        indexes_.push_back(first_index);
+        return !id_ && position_.size() <= max_json_depth;
+    }
+    bool close()
+    {
+        position_.pop_back();
+        indexes_.pop_back();
+        return !id_;
+    }
+
+    std::vector<std::string> const& path_;
+    std::vector<std::string> position_;                // The path of the current value.
+    std::vector<std::optional<std::size_t>> indexes_;  // The next index of each open list.
+    std::optional<std::string> id_;
+};
 
 std::string id_in_json(std::string_view document, std::vector<std::string> const& path)
 {
-    try {
-        history::JsonCursor json(document);
-        for (std::string const& name : path)
-            if (!enter_json_member(json, name))
-                return {};
-        if (json.take_null())
-            return {};
-        return json.peek() == '"' ? read_json_string(json) : std::string{json.scalar("an ID")};
-    } catch (history::Malformed const&) {
-        return {};
-    }
+    JsonIdFinder finder(path);
+    nlohmann::json::sax_parse(document, &finder);
+    return finder.id();
 }
 
 // A JSON serializer puts quotes around a string.

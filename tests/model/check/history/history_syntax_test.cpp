@@ -5,7 +5,7 @@
 #include <doctest/doctest.h>
 
 #include "model/analysis/history/edn.h"
-#include "model/analysis/history/json_cursor.h"
+#include "model/analysis/history/json_tokens.h"
 #include "model/analysis/history/reader.h"
 #include "tests/model/check/history/told.h"
 
@@ -60,12 +60,14 @@ TEST_CASE("a discarded EDN value may come last")
 TEST_CASE("equal JSON strings are read as equal values, and invalid scalars are rejected")
 {
     auto const scalar = [](std::string const& text) {
-        return std::string(JsonCursor(text).scalar("a value"));
+        JsonTokens json;
+        json.parse(text, 0);
+        return std::string(json.scalar("a value"));
     };
     check_rows(scalar, {
                            {R"("\t\u0009")", R"("\u0009\u0009")"},
                            {R"("\ud83d\ude00")", "\"\U0001f600\""},
-                           {R"("\ud83d\u0078")", "\"\ufffdx\""},
+                           {R"("\ud83d\u0078")", "error at 7"},
                            {"\"a\tb\"", "error at 2"},
                            {"-1.5E+3,", "-1.5E+3"},
                            {"1e,", "error at 2"},
@@ -73,6 +75,9 @@ TEST_CASE("equal JSON strings are read as equal values, and invalid scalars are 
                            {"tru,", "error at 0"},
                            {"tru", "truncated"},
                            {"[1]", "error at 0"},
+                           {"12", "12"},
+                           {std::string(100, '['), "truncated"},
+                           {std::string(1'000'000, '['), "error at 101"},
                        });
 }
 

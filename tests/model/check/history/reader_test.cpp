@@ -191,7 +191,15 @@ TEST_CASE("what is wrong is said with its place and what would be right")
              Row{"{\"process\":0,\"error\":\"\xff\"}",
                  "1:23 error: this byte is not valid UTF-8; save the file as UTF-8"},
              Row{"\xff\xfe{", "1:1 error: the file is UTF-16; save it as UTF-8"},
-             Row{"{\"ö\":0,\"process\":x}", R"(1:18 error: found "x", but expected the process)"},
+             Row{"{\"ö\":0,\"process\":x}", R"(1:18 error: "x" is not valid JSON)"},
+             Row{R"({"process":true})", R"(1:12 error: found "true", but expected the process)"},
+             Row{R"({"process":0 "f":1})", "1:14 error: found a string, but expected ',' or '}'"},
+             Row{R"({"a":[[1] 2]})", "1:11 error: found a number, but expected ',' or ']'"},
+             Row{R"({"a":{},"b" 0})", "1:13 error: found a number, but expected ':' after the"},
+             Row{R"({"process":0,})", "1:14 error: found '}', but expected a field name"},
+             Row{R"({"a":[1,,2]})", "1:9 error: found ',', but expected a value"},
+             Row{R"({"a":"C:\x"})", "1:9 error: invalid escape sequence; write \\\\ for a"},
+             Row{R"({"a":1e999})", "1:6 error: the number is too large"},
          }) {
         CAPTURE(row.line);
         std::string const said = read(std::string{row.line} + "\n").said;
