@@ -11,10 +11,8 @@ codec_deps = [
 ]
 # Kafka's brokers have RE2/J, its port to Java.
 re2_dep = dependency('re2')
-# Boost.Graph is header-only.
-graph_dep = dependency('boost')
 threads_dep = dependency('threads')
-model_deps = [sim_dep, json_dep, graph_dep, re2_dep] + codec_deps
+model_deps = [sim_dep, json_dep, boost_dep, re2_dep] + codec_deps
 
 subdir('analysis')
 subdir('base')

@@ -1,6 +1,7 @@
 # The world. Knows time, chance, wires and disks; has never heard of Kafka.
 fmt_dep = dependency('fmt', fallback: ['fmt', 'fmt_dep'])
 dl_dep = dependency('dl', required: false)  # Backends of others are loaded while it runs.
+boost_dep = dependency('boost')  # Only header-only libraries are used.
 
 sources = []
 sources += files('ensure.cpp', 'time.cpp')
@@ -20,7 +21,7 @@ endforeach
 sim_lib = static_library('sim', sim_sources,
   include_directories: include_directories('..'),
   implicit_include_directories: false,  # The system's <time.h> is not ours.
-  dependencies: [fmt_dep, dl_dep],
+  dependencies: [fmt_dep, dl_dep, boost_dep],
   cpp_args: jumbo_args + profile_args,
   override_options: ['optimization=' + (optimization == '3' ? '2' : optimization)] +
     library_options + (sim_unity ? ['unity=on', 'unity_size=1000'] : []),

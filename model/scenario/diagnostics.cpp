@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/text/utf8.h"
 #include "model/scenario/input/passwords.h"
 #include "model/scenario/terms.h"
 #include "sim/trace/one_line.h"
@@ -35,25 +36,14 @@ struct Excerpt {
 Excerpt excerpt(std::string const& line, int column)
 {
     std::vector<std::string> cells;
-    for (std::size_t i = 0; i < line.size();) {
-        auto const lead = static_cast<unsigned char>(line[i]);
-        std::size_t const size = lead < 0x80    ? 1
-                                 : lead >= 0xf0 ? 4
-                                 : lead >= 0xe0 ? 3
-                                 : lead >= 0xc0 ? 2
-                                                : 0;
-        std::string cell = size == 0 ? std::string{} : line.substr(i, size);
-        bool broken = size == 0 || cell.size() < size;
-        for (std::size_t k = 1; !broken && k < size; ++k)
-            broken = (static_cast<unsigned char>(cell[k]) & 0xc0U) != 0x80U;
-        if (broken) {
-            cells.emplace_back("\xef\xbf\xbd");  // The replacement character.
-            ++i;
-            continue;
-        }
-        cells.push_back(sim::one_line(cell) == cell ? cell : " ");
-        i += size;
+    for (char const byte : valid_utf8(line)) {
+        if (characters({&byte, 1}) == 1)
+            cells.emplace_back();
+        cells.back() += byte;
     }
+    for (std::string& cell : cells)
+        if (sim::one_line(cell) != cell)
+            cell = " ";
     auto const at = static_cast<std::size_t>(std::max(column - 1, 0));
     std::size_t first = 0;
     if (cells.size() > widest && at > widest * 3 / 4)

@@ -4,9 +4,8 @@
 #include <cstddef>
 #include <cstdint>
 
+#include <boost/nowide/utf/utf.hpp>
 #include <fmt/format.h>
-
-#include "sim/trace/utf8_decoder.h"
 
 namespace odradek::sim {
 
@@ -30,19 +29,20 @@ std::string one_line(std::string text)
     if (std::all_of(text.begin(), text.end(), [](char c) { return is_plain(c); }))
         return text;
     std::string line;
-    for (std::string_view rest = text; !rest.empty();) {
-        Character const next = first_character(rest);
-        if (next.size == 0)
-            line += "\xef\xbf\xbd";
-        else if (next.value == '\n')
-            line += "\\n";
-        else if (next.value == '\t')
-            line += "\\t";
-        else if (is_hidden(next.value))
-            line += fmt::format("\\u{:04x}", next.value);
-        else
-            line += rest.substr(0, next.size);
-        rest.remove_prefix(std::max<std::size_t>(next.size, 1));
+    namespace utf = boost::nowide::utf;
+    for (auto next = text.begin(); next != text.end();) {
+        auto const at = next;
+        std::uint32_t const character = utf::utf_traits<char>::decode(next, text.end());
+        if (!utf::is_valid_codepoint(character)) {
+            line += "\ufffd";
+            next = at + 1;
+        } else if (character == '\n' || character == '\t') {
+            line += character == '\n' ? "\\n" : "\\t";
+        } else if (is_hidden(character)) {
+            line += fmt::format("\\u{:04x}", character);
+        } else {
+            line.append(at, next);
+        }
     }
     return line;
 }

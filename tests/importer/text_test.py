@@ -37,6 +37,18 @@ class Topics(TextTest):
                     "assignment": {"0": [1, 2, 3], "1": [2, 3, 1]},
                     "config": {"retention.ms": "7200000"}}})
 
+    def test_properties_are_latin_1_unless_they_have_a_byte_order_mark(self):
+        text = "bootstrap.servers=a:9092\ngroup.id=caf\xe9\n"
+        for encoding in "latin-1", "utf-8-sig", "utf-16":
+            with self.subTest(encoding):
+                result = self.imported({"consumer.properties": text.encode(encoding)})
+                self.assertIn("caf\xe9", str(result.scenario["workloads"]))
+
+    def test_other_encodings_are_not_guessed(self):
+        self.assert_refused({"in.txt": SERVER.encode() + b"broker.rack=Z\xfcrich\n"},
+                            "in.txt:3", "0xfc is not valid UTF-8")
+        self.assert_refused({"in.txt": SERVER.encode("utf-16-le")}, "a text file in UTF-8")
+
     def test_a_filtered_description_updates_the_partition(self):
         line = "\tTopic: orders\tPartition: 1\tLeader: none\tReplicas: 2,3,1\tIsr: \n"
         self.assertIn("orders-1", self.read(ORDERS + line).differences)

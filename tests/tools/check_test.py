@@ -111,6 +111,17 @@ class Check(Case):
         broken_off = self.judge(0, lines(SENDS, MORE, READS) + '{"process":1,"ty')
         self.assertIn("<stdin>:4:17: warning: the file is truncated here", broken_off.stderr)
 
+    def test_a_byte_order_mark_selects_the_encoding(self):
+        events = [{**one, "index": index} for index, one in enumerate([SENDS, MORE, POLLS, SKIPS])]
+        for text in lines(*events), lines(*reversed(events)):
+            expected = self.found(1, text)["anomalies"]
+            for encoding in "utf-8", "utf-16-le", "utf-16-be":
+                with self.subTest(encoding), tempfile.NamedTemporaryFile() as file:
+                    file.write(("\ufeff" + text.replace("\n", "\r\n")).encode(encoding))
+                    file.flush()
+                    done = self.exits(1, "check", file.name, "--format", "json")
+                    self.assertEqual(json.loads(done.stdout)["anomalies"], expected)
+
     def test_what_cannot_be_read_is_another_matter(self):
         self.assertIn("no-such-file", self.exits(74, "check", "no-such-file").stderr)
         self.assertIn("check needs exactly one history", self.exits(64, "check").stderr)

@@ -3,6 +3,7 @@
 import json
 import os
 import subprocess
+import tempfile
 import unittest
 
 from harness import PROGRAM, Case, main, odradek
@@ -33,6 +34,17 @@ class Scenarios(Case):
             self.assertIn(pointer, error["pointer"])
             self.assertIn("at most", error["suggestion"])
         self.resolved("/timeline=" + json.dumps([{"every": "1ns", "count": 5, **step}]))
+
+    def test_a_scenario_is_read_by_its_byte_order_mark(self):
+        text = ('{"version": 1, "name": "marked", "description": "caf\xe9", // Z\xfcrich\r\n'
+                '"cluster": {"brokers": {"count": 3}}, "run": {"duration": "1s"}}')
+        files = [("\ufeff" + text).encode(name) for name in ("utf-8", "utf-16-le", "utf-16-be")]
+        for content in [*files, text.encode().replace(b"\xc3\xbc", b"\xfc")]:
+            with self.subTest(content), tempfile.NamedTemporaryFile(suffix=".json") as file:
+                file.write(content)
+                file.flush()
+                resolved = self.loads(0, "run", file.name, "--print-resolved")
+                self.assertEqual(resolved["description"], "caf\xe9")
 
     def test_too_many_seeds_are_refused_by_name(self):
         for seeds in ("1000000", "10000000000", f"0..{2**64 - 1}"):

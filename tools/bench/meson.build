@@ -14,7 +14,7 @@ if benchmark_dep.found()
         executable(row[0] + '_bench_O' + level,
           sim_sources, row[1],
           include_directories: include_directories('../..'),
-          dependencies: [benchmark_dep, fmt_dep, dl_dep],
+          dependencies: [benchmark_dep, fmt_dep, dl_dep, boost_dep],
           implicit_include_directories: false,
           override_options: ['optimization=' + level, 'unity=on', 'unity_size=1000'],
           build_by_default: false,

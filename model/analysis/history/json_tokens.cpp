@@ -30,6 +30,8 @@ std::string_view json_word_at(std::string_view line, std::size_t at)
 
 // nlohmann's events have no positions, so this input iterator records how far it has read.
 struct TrackingIterator : std::iterator_traits<char const*> {
+    using iterator_category = std::input_iterator_tag;
+
     char const** position;
 
     char operator*() const { return **position; }

@@ -14,8 +14,8 @@ namespace {
 // end of a line of Windows.
 std::string_view bare(std::string_view line)
 {
-    if (line.starts_with("\xef\xbb\xbf"))
-        line.remove_prefix(3);
+    if (line.starts_with(utf8_mark))
+        line.remove_prefix(utf8_mark.size());
     if (line.ends_with('\r'))
         line.remove_suffix(1);
     return line;
@@ -117,13 +117,12 @@ std::size_t Reader::read_operation(std::string_view line, std::size_t at, bool i
     std::string
         translated;  // Of a line of EDN; then what is said of it has its places in this one.
     try {
-        if (line_ == 1 && (line.starts_with("\xff\xfe") || line.starts_with("\xfe\xff"))) {
+        if (line_ == 1 && line.substr(0, 4).contains('\0')) {
             errors_ = most_errors;
-            throw Malformed{0, "the file is UTF-16", "save it as UTF-8"};
+            throw Malformed{0, "the file has zero bytes, as binary data and UTF-16 do",
+                            "save it as UTF-8"};
         }
-        bool const is_ascii = std::none_of(
-            line.begin(), line.end(), [](char c) { return static_cast<unsigned char>(c) >= 0x80; });
-        if (std::size_t const good = is_ascii ? line.size() : utf8_until(line); good < line.size())
+        if (std::size_t const good = utf8_until(line); good < line.size())
             throw Malformed{good, "this byte is not valid UTF-8", "save the file as UTF-8",
                             good + 4 > line.size()};
         std::size_t const whole = line.size();

@@ -7,6 +7,7 @@
 
 #include "model/base/protocol/directory_id.h"
 #include "model/base/text/encodings.h"
+#include "model/base/text/utf8.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
@@ -260,39 +261,13 @@ std::string read_as_json(std::string_view schema, ByteReader& in, Encoding encod
 std::string json_escaped(std::string_view text)
 {
     std::string json;
-    for (std::size_t i = 0; i < text.size();) {
-        auto const byte = static_cast<unsigned char>(text[i]);
-        if (byte < 0x80) {
-            if (byte == '"' || byte == '\\')
-                json += '\\';
-            if (byte < 0x20)
-                json += fmt::format("\\u{:04x}", byte);
-            else
-                json += text[i];
-            ++i;
-            continue;
-        }
-        std::size_t const length = byte >= 0xf0 && byte < 0xf5   ? 4
-                                   : byte >= 0xe0 && byte < 0xf0 ? 3
-                                   : byte >= 0xc2 && byte < 0xe0 ? 2
-                                                                 : 0;
-        bool good = length != 0 && i + length <= text.size();
-        std::uint32_t code = length == 0 ? 0U : byte & (0x7fU >> length);
-        for (std::size_t k = 1; good && k < length; ++k) {
-            auto const next = static_cast<unsigned char>(text[i + k]);
-            good = (next & 0xc0) == 0x80;
-            code = code << 6 | (next & 0x3fU);
-        }
-        // Not too long for what it says, no half of a pair, not beyond Unicode.
-        good = good && !(length == 3 && code < 0x800) && !(length == 4 && code < 0x10000) &&
-               !(code >= 0xd800 && code < 0xe000) && code < 0x110000;
-        if (good) {
-            json += text.substr(i, length);
-            i += length;
-        } else {
-            json += "\xef\xbf\xbd";
-            ++i;
-        }
+    for (char const c : valid_utf8(text)) {
+        if (c == '"' || c == '\\')
+            json += '\\';
+        if (static_cast<unsigned char>(c) < 0x20)
+            json += fmt::format("\\u{:04x}", static_cast<int>(c));
+        else
+            json += c;
     }
     return json;
 }

@@ -71,20 +71,15 @@ std::string json_quoted(std::string_view text)
     constexpr std::string_view escaped = "\"\\\b\f\n\r\t";
     constexpr std::string_view escapes = "\"\\bfnrt";
     std::string quoted = "\"";
-    for (std::size_t until = utf8_until(text);; until = utf8_until(text)) {
-        for (char const c : text.substr(0, until)) {
-            if (std::size_t const at = escaped.find(c); at != std::string_view::npos)
-                quoted += {'\\', escapes[at]};
-            else if (static_cast<unsigned char>(c) < 0x20)
-                quoted += fmt::format("\\u{:04x}", static_cast<int>(c));
-            else
-                quoted += c;
-        }
-        if (until == text.size())
-            return quoted + '"';
-        quoted += "\xef\xbf\xbd";  // U+FFFD replaces invalid UTF-8.
-        text.remove_prefix(until + 1);
+    for (char const c : valid_utf8(text)) {
+        if (std::size_t const at = escaped.find(c); at != std::string_view::npos)
+            quoted += {'\\', escapes[at]};
+        else if (static_cast<unsigned char>(c) < 0x20)
+            quoted += fmt::format("\\u{:04x}", static_cast<int>(c));
+        else
+            quoted += c;
     }
+    return quoted + '"';
 }
 
 namespace {

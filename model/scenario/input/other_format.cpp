@@ -6,8 +6,6 @@ namespace odradek::kafka {
 
 namespace {
 
-constexpr std::string_view save_as_utf8 =
-    "convert it to UTF-8, for example with `iconv -f UTF-16 -t UTF-8`";
 constexpr std::string_view import_or_convert_yaml =
     "import a deployment or client settings with `odradek new --from FILE`, or convert a scenario "
     "with `yq -o json`";
@@ -21,16 +19,13 @@ bool is_key_letter(char c)
 std::optional<OtherFormat> by_first_bytes(std::string_view text)
 {
     auto const begins = [&](std::string_view bytes) { return text.starts_with(bytes); };
-    if (begins("\xff\xfe") || begins("\xfe\xff"))
-        return OtherFormat{0, 2, "the file is encoded as UTF-16", save_as_utf8};
-    // Without a byte order mark, UTF-16 shows as a zero in every second byte of ASCII text.
-    if (text.size() >= 4 && (text[0] == '\0') != (text[1] == '\0') &&
-        (text[0] == '\0') == (text[2] == '\0') && (text[1] == '\0') == (text[3] == '\0'))
-        return OtherFormat{0, 2, "the file is encoded as UTF-16", save_as_utf8};
     if (begins("\x1f\x8b"))
         return OtherFormat{0, 2, "the file is compressed", "decompress it with `gunzip`"};
     if (begins("PK\x03\x04"))
         return OtherFormat{0, 4, "the file is a zip archive", "unpack it first"};
+    if (text.substr(0, 4).contains('\0'))
+        return OtherFormat{0, 2, "the file has zero bytes, as binary data and UTF-16 do",
+                           "save it as UTF-8"};
     return std::nullopt;
 }
 

@@ -97,8 +97,7 @@ std::string const* ScenarioFiles::find(std::string const& path)
                   : options_.read_file(path.starts_with('/') ? path : directory_ + path);
     if (!text)
         return nullptr;
-    if (constexpr std::string_view mark = "\xef\xbb\xbf"; text->starts_with(mark))
-        text->erase(0, mark.size());
+    *text = decode_text(*text);
     if (utf8_until(*text) != text->size() || text->find('\0') != std::string::npos)
         throw FormatError(fmt::format("{} is not UTF-8 text; save it in that encoding", path));
     return &contents_.emplace(path, std::move(*text)).first->second;

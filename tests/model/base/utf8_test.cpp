@@ -23,4 +23,20 @@ TEST_CASE("overlong forms, surrogates, too large values and cut characters are n
         CHECK(kafka::utf8_until("ab" + bytes) == 2);
 }
 
+TEST_CASE("only a byte order mark selects an encoding other than UTF-8")
+{
+    using namespace std::string_view_literals;
+    for (std::string_view const bytes :
+         {"a\U0001f600"sv, "\ufeffa\U0001f600"sv, "\xff\xfe\x61\0\x3d\xd8\0\xde"sv,
+          "\xfe\xff\0\x61\xd8\x3d\xde\0"sv})
+        CHECK(kafka::decode_text(bytes) == "a\U0001f600");
+    for (std::string_view const bytes : {""sv, "a\0b\0"sv, "caf\xe9"sv})
+        CHECK(kafka::decode_text(bytes) == bytes);
+}
+
+TEST_CASE("an invalid byte is replaced without the character that follows it")
+{
+    CHECK(kafka::valid_utf8("\xe9\n\u00e9\xe2\x82") == "\ufffd\n\u00e9\ufffd\ufffd");
+}
+
 }  // namespace odradek::tests::utf8_test

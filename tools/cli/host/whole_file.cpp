@@ -14,6 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "model/base/text/utf8.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
@@ -167,6 +168,8 @@ std::string read_file(std::string const& path)
     note_input(path);
     return read_state_file(path);
 }
+
+std::string read_text_file(std::string const& path) { return kafka::decode_text(read_file(path)); }
 
 std::string read_state_file(std::string const& path)
 {

@@ -10,7 +10,9 @@ namespace odradek::cli {
 
 // The whole file; UserError (74) with the reason if it cannot be read. It becomes an input.
 std::string read_file(std::string const& path);
-// The same for a file that the command maintains itself, and so may replace.
+// The same for text that a user has written. It is converted to UTF-8 by kafka::decode_text().
+std::string read_text_file(std::string const& path);
+// As read_file(), for a file that the command maintains itself, and so may replace.
 std::string read_state_file(std::string const& path);
 // Protects a file that is read by other means. Throws a UserError (64) if check_output() has seen
 // it. Links and other spellings of a path are the same file.

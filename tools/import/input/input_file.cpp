@@ -5,8 +5,11 @@
 #include <cerrno>
 #include <cstdio>
 #include <memory>
+#include <ranges>
 #include <system_error>
 #include <utility>
+
+#include <fmt/format.h>
 
 #include "model/base/text/utf8.h"
 #include "tools/cli/host/user_error.h"
@@ -30,18 +33,21 @@ std::string without_matches(std::string_view text, Pattern const& pattern)
     return plain.append(text);
 }
 
-// Reads each byte that is invalid in UTF-8 as Latin-1.
-std::string repaired_utf8(std::string_view text)
+// A byte of another encoding is harmless in a comment. Elsewhere, it may belong to a name or value.
+void require_utf8_outside_comments(std::string const& name, std::string_view text)
 {
-    std::string repaired;
-    for (std::size_t end = kafka::utf8_until(text); end < text.size();
-         end = kafka::utf8_until(text)) {
-        repaired += text.substr(0, end);
-        auto const byte = static_cast<unsigned char>(text[end]);
-        kafka::append_utf8(repaired, byte == 0xa0 ? 0x20 : byte);  // A no-break space.
-        text.remove_prefix(end + 1);
+    static Pattern const comment(R"(^\s*(?:!|//)|(?:^|\s)#)");
+    std::int32_t number = 0;
+    for (auto const part : text | std::views::split('\n')) {
+        std::string_view const line{part};
+        ++number;
+        if (std::size_t const at = kafka::utf8_until(line);
+            at < line.size() && !comment.occurs_in(line.substr(0, at)))
+            refuse({name, number},
+                   fmt::format("the byte {:#04x} is not valid UTF-8",
+                               static_cast<unsigned char>(line[at])),
+                   "save the file as UTF-8");
     }
-    return repaired.append(text);
 }
 
 InputFile decode_input(std::string const& name, std::string_view bytes)
@@ -52,13 +58,17 @@ InputFile decode_input(std::string const& name, std::string_view bytes)
     static Pattern const control(R"([\x00-\x08\x0e-\x1f])");
     static Pattern const quoted_output("(?m)^>.*(?:Topic:|sensitive=|CURRENT-OFFSET)");
     static Pattern const quote_mark(R"((?m)^(?:>\x20?)+)");
-    std::string text = repaired_utf8(without_matches(cli::plain_text(bytes), code));
+    std::string text = without_matches(cli::plain_text(bytes), code);
+    if (name.ends_with(".properties") && !kafka::has_byte_order_mark(bytes))
+        text = cli::plain_text(kafka::latin1_to_utf8(text));  // As Kafka and Spring read it.
     if (auto const found = control.find(text)) {
         auto const line = std::count(text.c_str(), found->front().data(), '\n') + 1;
         refuse({name, static_cast<std::int32_t>(line)},
                "the file contains binary data or a control character",
-               "provide a text file; unpack an archive first");
+               "provide a text file in UTF-8; unpack an archive first");
     }
+    require_utf8_outside_comments(name, text);
+    text = kafka::valid_utf8(text);
     return {name,
             quoted_output.occurs_in(text) ? without_matches(text, quote_mark) : std::move(text)};
 }

@@ -190,7 +190,6 @@ TEST_CASE("what is wrong is said with its place and what would be right")
                  R"(1:22 error: "timeout" is not valid JSON; put strings in double quotes)"},
              Row{"{\"process\":0,\"error\":\"\xff\"}",
                  "1:23 error: this byte is not valid UTF-8; save the file as UTF-8"},
-             Row{"\xff\xfe{", "1:1 error: the file is UTF-16; save it as UTF-8"},
              Row{"{\"ö\":0,\"process\":x}", R"(1:18 error: "x" is not valid JSON)"},
              Row{R"({"process":true})", R"(1:12 error: found "true", but expected the process)"},
              Row{R"({"process":0 "f":1})", "1:14 error: found a string, but expected ',' or '}'"},
@@ -206,6 +205,13 @@ TEST_CASE("what is wrong is said with its place and what would be right")
         CAPTURE(said);
         CHECK(said.find(row.said) == 0);
     }
+}
+
+TEST_CASE("UTF-16 without a byte order mark gives one error, which names the cause")
+{
+    using namespace std::string_view_literals;
+    CHECK(read("{\0}\0\n\0{\0}\0\n\0"sv).said ==
+          "1:1 error: the file has zero bytes, as binary data and UTF-16 do; save it as UTF-8\n");
 }
 
 TEST_CASE("what Jepsen writes down itself is read as it is")

@@ -13,6 +13,7 @@
 #include <fmt/format.h>
 
 #include "model/analysis/history/reader.h"
+#include "model/base/text/utf8.h"
 #include "tools/cli/commands/check/report.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/error_text.h"
@@ -102,13 +103,21 @@ ReadHistory read_history(std::string const& path, std::string const& name, Histo
 {
     HistoryText text(path);
     Reader reader(name, history);
-    text.read([&](std::string_view piece) { return reader.read(piece); });
+    // UTF-8 is read in pieces, so that a large history needs no copy in memory.
+    bool is_first = true;
+    bool is_utf16 = false;
+    text.read([&](std::string_view piece) {
+        is_utf16 = std::exchange(is_first, false) && kafka::has_utf16_mark(piece);
+        return !is_utf16 && reader.read(piece);
+    });
+    std::string const decoded = is_utf16 ? kafka::decode_text(text.whole()) : "";
+    reader.read(decoded);
     reader.end();
     if (!reader.is_out_of_order())
         return {reader.complaints(), reader.good()};
     history = History{};
     Reader sorting(name, history);
-    sorting.read_in_any_order(text.whole());
+    sorting.read_in_any_order(is_utf16 ? decoded : text.whole());
     return {sorting.complaints(), sorting.good()};
 }
 

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/base/text/utf8.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/serve/control/control_json.h"
@@ -107,7 +108,7 @@ web::Request ctl_request(CtlArguments const& arguments)
         return {true, "/v1/wait", "", compact_json(ctl_wait_body(arguments))};
     limit_ctl_operands(arguments, 0);
     if (is_json)
-        return {true, "/v1/steps", "", command == "-" ? read_stdin() : command};
+        return {true, "/v1/steps", "", command == "-" ? kafka::decode_text(read_stdin()) : command};
     return {is_verdict, command == "status" ? "/v1/cluster" : "/v1/" + command, "", ""};
 }
 

@@ -45,7 +45,7 @@ static ExitCode kafka_delete_records(DeletionArguments const& arguments)
                           "\"version\":1}");
     bool const json = is_json(arguments.format);
     kafka::DeleteRecordsOrder order;
-    order.partitions = parse_deletion(read_file(arguments.offset_file));
+    order.partitions = parse_deletion(read_text_file(arguments.offset_file));
     SavedCluster const opened = replay_to_change(arguments, "kafka-delete-records");
     if (!json)
         fmt::print("Executing records delete operation\n");

@@ -141,11 +141,8 @@ std::map<std::string, Partitions> planned_offsets(Cluster const& cluster,
 {
     std::map<std::string, Partitions> plan;
     std::optional<bool> without_group;
-    std::string const text = read_file(arguments.from_file);
-    constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
-    std::string_view const lines =
-        std::string_view(text).substr(text.starts_with(byte_order_mark) ? 3 : 0);
-    for (std::string_view const line : kafka::split(lines, '\n')) {
+    std::string const text = read_text_file(arguments.from_file);
+    for (std::string_view const line : kafka::split(text, '\n')) {
         std::vector<std::string> parts = csv_fields(line);
         if (parts.empty())
             continue;

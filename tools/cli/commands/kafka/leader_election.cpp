@@ -54,7 +54,7 @@ std::optional<std::vector<NamedPartition>> chosen_partitions(ElectionArguments c
     if (arguments.all_partitions)
         return std::nullopt;
     if (!arguments.election_file.empty())
-        return parse_election(read_file(arguments.election_file));
+        return parse_election(read_text_file(arguments.election_file));
     if (arguments.partition.empty())
         throw usage_error("--topic needs --partition");
     return std::vector<NamedPartition>{{arguments.topic, static_cast<std::int32_t>(read_seed(

@@ -135,7 +135,8 @@ Json perf_properties(std::string const& file, std::vector<std::string> const& gi
 {
     Json properties = Json::object();
     if (!file.empty())
-        for (auto const& [name, value] : read_java_properties(read_file(file), file)) {
+        for (auto const& [name, value] :
+             read_java_properties(decode_java_properties(read_file(file)), file)) {
             // ConfigDef.parseType: blanks at the end do not count.
             std::size_t const last = value.find_last_not_of(" \t");
             add_property(properties, name, value.substr(0, last + 1));

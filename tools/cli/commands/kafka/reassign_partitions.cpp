@@ -143,7 +143,7 @@ Json ids(std::vector<BrokerId> const& brokers)
 // Of --reassignment-json-file.
 std::vector<ReassignedPartition> reassignment_of(ReassignmentArguments const& arguments)
 {
-    return parse_reassignment(read_file(arguments.reassignment_file));
+    return parse_reassignment(read_text_file(arguments.reassignment_file));
 }
 
 ExitCode verify(ReassignmentArguments const& arguments, Cluster const& cluster)
@@ -188,7 +188,7 @@ ExitCode verify(ReassignmentArguments const& arguments, Cluster const& cluster)
 ExitCode generate(ReassignmentArguments const& arguments, SavedCluster const& opened)
 {
     GeneratedReassignment const made = generate_reassignment(
-        opened, read_file(arguments.topics_file), arguments.broker_list, !arguments.no_racks);
+        opened, read_text_file(arguments.topics_file), arguments.broker_list, !arguments.no_racks);
     fmt::print("Current partition replica assignment\n{}\n\n"
                "Proposed partition reassignment configuration\n{}\n",
                reassignment_json(made.current), reassignment_json(made.proposed));

@@ -2,8 +2,8 @@
 // tools/cli/commands/replay/debug_session.h answers.
 #include <cerrno>
 #include <cstdio>
-#include <fstream>
 #include <iostream>
+#include <sstream>
 #include <optional>
 #include <string>
 #include <thread>
@@ -17,6 +17,7 @@
 #include "tools/cli/commands/replay/narrow_text.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
+#include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/typed_line.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/options/verb.h"
@@ -121,12 +122,7 @@ static ExitCode debug(DebugArguments const& arguments)
     if (arguments.files.front() == "-" && script.empty())
         throw usage_error("the scenario and the commands cannot both come from stdin",
                           "use --script FILE to read the commands from a file");
-    std::ifstream file;
-    if (!script.empty()) {
-        file.open(script);
-        if (!file)
-            throw io_error(script, "cannot be read");
-    }
+    std::istringstream file(script.empty() ? "" : read_text_file(script));
     catch_interrupts();
     catch_crashes(number(ExitCode::internal, ExitCodeStyle::plain));
     NamedRun const run = find_run(arguments.files.front(), {arguments.seed, arguments.variant,

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/text/utf8.h"
 #include "tools/cli/host/user_error.h"
 
 namespace odradek::cli {
@@ -13,31 +14,9 @@ namespace {
 
 constexpr std::string_view java_blanks = " \t\f";
 
-void put_utf8(std::string& text, std::uint32_t code)
-{
-    auto const put = [&text](std::uint32_t byte) { text += static_cast<char>(byte); };
-    if (code < 0x80) {
-        put(code);
-    } else if (code < 0x800) {
-        put(0xc0 | code >> 6);
-        put(0x80 | (code & 0x3f));
-    } else if (code < 0x10000) {
-        put(0xe0 | code >> 12);
-        put(0x80 | (code >> 6 & 0x3f));
-        put(0x80 | (code & 0x3f));
-    } else {
-        put(0xf0 | code >> 18);
-        put(0x80 | (code >> 12 & 0x3f));
-        put(0x80 | (code >> 6 & 0x3f));
-        put(0x80 | (code & 0x3f));
-    }
-}
-
-bool is_low_surrogate(std::uint32_t code) { return code >= 0xdc00 && code < 0xe000; }
-
 class PropertiesReader {
 public:
-    PropertiesReader(std::string_view bytes, std::string const& file) : rest_(bytes), file_(file) {}
+    PropertiesReader(std::string_view text, std::string const& file) : rest_(text), file_(file) {}
 
     std::vector<std::pair<std::string, std::string>> read()
     {
@@ -108,32 +87,22 @@ private:
     std::string unescape(std::string const& text) const
     {
         std::string result;
+        std::u16string units;  // Consecutive \u escapes, because a surrogate pair takes two.
         for (std::size_t i = 0; i < text.size(); ++i) {
+            if (text.compare(i, 2, "\\u") == 0) {
+                units += static_cast<char16_t>(code_at(text, i + 2));
+                i += 5;
+                continue;
+            }
+            result += kafka::utf16_to_utf8(std::exchange(units, {}));
             if (text[i] != '\\') {
-                put_utf8(result, static_cast<unsigned char>(text[i]));
-                continue;
+                result += text[i];
+            } else if (++i < text.size()) {
+                std::size_t const known = std::string_view("tnrf").find(text[i]);
+                result += known == std::string_view::npos ? text[i] : "\t\n\r\f"[known];
             }
-            if (++i == text.size())
-                break;
-            if (text[i] == 'u') {
-                std::uint32_t code = code_at(text, i + 1);
-                i += 4;
-                bool const high = code >= 0xd800 && code < 0xdc00;
-                if (high && text.compare(i + 1, 2, "\\u") == 0 &&
-                    is_low_surrogate(code_at(text, i + 3))) {
-                    code = 0x10000 + ((code - 0xd800) << 10) + (code_at(text, i + 3) - 0xdc00);
-                    i += 6;
-                }
-                // An unpaired surrogate becomes U+FFFD.
-                put_utf8(result, code >= 0xd800 && code < 0xe000 ? 0xfffd : code);
-                continue;
-            }
-            std::size_t const known = std::string_view("tnrf").find(text[i]);
-            put_utf8(result, static_cast<unsigned char>(known == std::string_view::npos
-                                                            ? text[i]
-                                                            : std::string_view("\t\n\r\f")[known]));
         }
-        return result;
+        return result + kafka::utf16_to_utf8(units);
     }
 
     std::string_view rest_;
@@ -143,10 +112,16 @@ private:
 
 }  // namespace
 
-std::vector<std::pair<std::string, std::string>> read_java_properties(std::string_view bytes,
+std::string decode_java_properties(std::string_view bytes)
+{
+    return kafka::has_byte_order_mark(bytes) ? kafka::decode_text(bytes)
+                                             : kafka::latin1_to_utf8(bytes);
+}
+
+std::vector<std::pair<std::string, std::string>> read_java_properties(std::string_view text,
                                                                       std::string const& file)
 {
-    return PropertiesReader(bytes, file).read();
+    return PropertiesReader(text, file).read();
 }
 
 }  // namespace odradek::cli

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/text/utf8.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
@@ -44,12 +45,12 @@ std::string without_dots(std::string const& path)
 ScenarioText find_scenario(std::string const& file)
 {
     if (file == "-")
-        return {"<stdin>", read_stdin()};
+        return {"<stdin>", kafka::decode_text(read_stdin())};
     if (is_of_saved_run(file + "/scenario.json"))
         throw UserError{ExitCode::io, file, "is a run folder, not a scenario file",
                         fmt::format("use `odradek replay {}` to repeat the run", shell_word(file))};
     try {
-        return {file, read_file(file)};
+        return {file, read_text_file(file)};
     } catch (UserError const& error) {
         GalleryScenario const* const found = find_in_gallery(file);
         if (found != nullptr && error.code == ExitCode::io)
@@ -78,7 +79,7 @@ static void locate_tls_files(kafka::Scenario& scenario, std::string const& scena
 std::optional<std::string> read_named_file(std::string const& path)
 {
     try {
-        return read_file(path);
+        return read_text_file(path);
     } catch (UserError const& error) {
         if (error.code != ExitCode::io)
             throw;

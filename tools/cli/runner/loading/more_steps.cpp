@@ -28,7 +28,7 @@ std::vector<Json> steps_of(std::string const& given, std::string_view option)
     std::string const name = is_json ? std::string{option} : given;
     Json json;
     try {
-        json = Json::parse(is_json ? given : read_file(given), nullptr, true, true);
+        json = Json::parse(is_json ? given : read_text_file(given), nullptr, true, true);
     } catch (Json::parse_error const& error) {
         throw UserError{ExitCode::invalid, name, fmt::format("invalid JSON at byte {}", error.byte),
                         such_as};
