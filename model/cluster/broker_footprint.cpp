@@ -7,6 +7,8 @@ namespace odradek::kafka {
 
 BrokerFootprint estimate_footprint(Engine const& engine, NodeId broker_node)
 {
+    // Both are measured as the live heap of a Kafka 4.1 broker after a full GC. The first excludes
+    // the log cleaner's buffer.
     constexpr std::int64_t idle_bytes = 17'000'000;
     constexpr std::int64_t bytes_per_partition = 15'000;
     Broker const& broker = *engine.process(broker_node).as<Broker>();

@@ -246,7 +246,7 @@ void GroupLaws::expired(Fact const& fact, OffsetExpired const& now, Names const&
     bool const had_members = empty && !assigning_.contains(now.group);
     Moment const since = had_members ? state.since : progress.last_commit.at;
     bool const rebalancing = !empty && state.is != GroupState::stable;
-    // Allows for clock skew between brokers.
+    // Allows for clock skew between brokers. Our choice: retention is configured in minutes.
     constexpr sim::Duration slack{1'000'000'000};
     // The retention of a restored offset began at an unknown time before the run.
     bool const restored = names.has_external_clients() && progress.last_commit.at.event == 0;

@@ -168,6 +168,8 @@ bool GroupLaws::rebalances(ClusterEnd const& end, std::string const& group, Grou
 
 void GroupLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts)
 {
+    // Our choice: several heartbeat intervals (3 s classic, 5 s with KIP-848). The cluster must
+    // have been healthy for as long before the rebalance began.
     constexpr sim::Duration enough{20'000'000'000};
     for (auto const& [group, state] : states_) {
         if (end.settled_for < enough + enough)

@@ -18,9 +18,10 @@ namespace {
 using namespace sim::literals;
 
 // A former life's session runs out, a controller is elected, a broker registers and is unfenced:
-// all of that at its slowest, with the defaults.
+// all of that at its slowest, with the defaults. Our choice, above the 9 s of
+// broker.session.timeout.ms and several times the 2 s of controller.quorum.fetch.timeout.ms.
 constexpr sim::Duration led_within = 25_s;
-// A node that follows has what was committed so long ago.
+// A node that follows has what was committed so long ago. Our choice: five fetch timeouts.
 constexpr sim::Duration behind_at_most = 10_s;
 // Beyond this the log is not folded once more at the end of a run.
 constexpr std::size_t folded_max = 100'000;

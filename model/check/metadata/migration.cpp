@@ -14,7 +14,7 @@ namespace odradek::kafka::check {
 
 namespace {
 
-// Without faults, a change is written and propagated well within this time.
+// Without faults, a change is written and propagated well within this time (our choice).
 constexpr sim::Duration dual_write_timeout{10'000'000'000};
 
 std::string partition_state_text(BrokerId leader, Epoch epoch, std::vector<BrokerId> const& isr)

@@ -334,7 +334,9 @@ void QuorumLaws::on_appended(Fact const& fact, MetadataAppended const& appended,
     verdicts.exercised(law("deposed-leader-steps-down"));
     if (!node.leads || !node.superseded)
         return;
-    sim::Duration const bound = 2 * node.check_quorum + sim::Duration{1'000'000'000};
+    // The check-quorum timer may restart just after the new election, so two periods can pass.
+    constexpr sim::Duration resignation_margin{1'000'000'000};  // Our choice.
+    sim::Duration const bound = 2 * node.check_quorum + resignation_margin;
     // A slow disk may make it long to get to the messages that a majority sent before.
     if (fact.time - *node.superseded > bound && appended.majority_heard > bound)
         verdicts.violated(

@@ -12,7 +12,8 @@ namespace odradek::kafka::check {
 
 namespace {
 
-// Enough time to elect a controller and propagate its metadata to all brokers.
+// Enough time to elect a controller and propagate its metadata to all brokers. Our choice, above
+// the default zookeeper.session.timeout.ms of 18 s.
 constexpr sim::Duration metadata_propagation_limit{25'000'000'000};
 
 }  // namespace

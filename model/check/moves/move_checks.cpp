@@ -10,8 +10,9 @@ namespace odradek::kafka::check {
 
 namespace {
 
-// A queued move can wait for a request timeout of 30 s and a backoff of 10 s.
+// Our choice: ten times the default replica.fetch.backoff.ms, after which a copy is retried.
 constexpr sim::Duration move_stuck_after{10'000'000'000};
+// A queued move can wait for a request timeout of 30 s and a backoff of 10 s. The rest is a margin.
 constexpr sim::Duration queued_stuck_after{60'000'000'000};
 
 // Empty if nothing is missing. A future log that was offline can have more: batches that the

@@ -15,7 +15,7 @@ namespace odradek::kafka::check {
 
 namespace {
 
-// Even a healthy workload can have a few failures while it starts.
+// Even a healthy workload can have a few failures while it starts. The number is our choice.
 constexpr std::uint64_t min_failures_without_faults = 5;
 
 constexpr std::array<std::pair<InputOutcome, char const*>, 4> failure_outcomes{{

@@ -15,7 +15,8 @@ namespace odradek::kafka::check {
 
 namespace {
 
-constexpr sim::Duration longest_transaction{60'000'000'000};  // The default timeout.
+// The default of the producer's transaction.timeout.ms.
+constexpr sim::Duration longest_transaction{60'000'000'000};
 
 struct Obstacle {
     std::string text;

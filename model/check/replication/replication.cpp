@@ -60,6 +60,7 @@ bool holds(Mirror const& mirror, Offset log_end, RecordBatch const& batch, Offse
 bool is_on_its_way(PartitionLedger& ledger, ReplicaEnd const& a, ReplicaEnd const& b,
                    sim::Instant now)
 {
+    // Our choice: twice the default replica.fetch.wait.max.ms.
     constexpr sim::Duration soon{1'000'000'000};
     bool const first = a.log_end > b.log_end;
     Entry const* const more =

@@ -45,6 +45,7 @@ void Account::expect_from(Offset offset, check::Proof reason)
 
 void Account::on_append(Offset offset, Stamp now)
 {
+    // Our choice: a healthy leader finds the group's start offset in a few round trips.
     constexpr sim::Duration time_to_resolve_start{2'000'000'000};
     if (!first_offset_ && now.time > fetched_at_ + time_to_resolve_start)
         expect_from(offset, {now, fmt::format("offset {} is appended after the group's first fetch",

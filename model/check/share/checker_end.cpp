@@ -13,14 +13,18 @@ namespace {
 
 using namespace sim::literals;
 
+// Our choice: a group with work receives records in every fetch, and the default fetch.max.wait.ms
+// is a quarter of this.
 constexpr sim::Duration recent_activity = 2_s;
 
 // The longest that a healthy group can be idle: until a lock or a dead member's session expires, or
 // a request times out.
 sim::Duration longest_wait(ShareGroupConfig const& config)
 {
-    return 5_s + std::max({30_s, config.share_record_lock_duration,
-                           config.share_session_timeout + 2 * config.share_heartbeat_interval});
+    constexpr sim::Duration request_timeout = 30_s;  // The default of request.timeout.ms.
+    constexpr sim::Duration margin = 5_s;            // Our choice, for the next fetch.
+    return margin + std::max({request_timeout, config.share_record_lock_duration,
+                              config.share_session_timeout + 2 * config.share_heartbeat_interval});
 }
 
 bool subscribes_to(Member const& member, std::string const& topic)

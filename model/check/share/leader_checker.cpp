@@ -201,6 +201,8 @@ std::optional<check::Proof> LeaderChecker::deadlock() const
 
 void LeaderChecker::finish(Scope const& scope, sim::Instant healed) const
 {
+    // Our choice: a healthy leader releases a lock at its deadline, after one write to the share
+    // coordinator.
     constexpr sim::Duration tolerance{5'000'000'000};
     locks_.for_each(start_, end_, [&](Offset begin, Offset end, Lock const& lock) {
         if (loaded_ && lock.state == RecordState::acquired && !lock.writing &&

@@ -93,6 +93,7 @@ void FencingLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
 void FencingLaws::on_takeover(Fact const& fact, TransactionalProducerReady const& ready,
                               Names const& names, Verdicts& verdicts)
 {
+    // Our choice: a restart can explain one or two takeovers, but not a third by the same client.
     constexpr int loop = 3;
     auto const held = held_.find(ready.transactional_id);
     if (failed_.erase(ready.client) == 0 || held == held_.end() ||

@@ -14,7 +14,8 @@ namespace odradek::kafka::check {
 
 namespace {
 
-// How long after everything is healed what is about to end may take.
+// How long after everything is healed what is about to end may take. Our choice: the default
+// transaction.abort.timed.out.transaction.cleanup.interval.ms is as long.
 constexpr sim::Duration completion_bound{10'000'000'000};
 
 // What a coordinator that has this of it will do for a partition where a transaction is open.

@@ -62,8 +62,10 @@ std::map<std::string, CoordinatedGroup> coordinated_groups(Situation const& clus
 // metadata expires, and so does the session of a dead member.
 sim::Duration consumer_recovery_timeout(ConsumerConfig const& config, sim::Duration session)
 {
+    // AbstractCoordinator.JOIN_GROUP_TIMEOUT_LAPSE extends the timeout of a JoinGroup request.
+    constexpr sim::Duration join_timeout_lapse = 5_s;
     return config.request_timeout +
-           std::max(config.max_poll_interval + 5_s,
+           std::max(config.max_poll_interval + join_timeout_lapse,
                     std::min(config.metadata_max_age, open_ended_duration)) +
            std::max(config.session_timeout, session);
 }

@@ -222,6 +222,8 @@ using PeriodsByEffect = std::map<FaultEffect, FaultPeriods>;
 
 void add_fault_effects(Deed const& step, sim::Instant end, PeriodsByEffect& periods)
 {
+    // Our choice: timers that are 10 % fast or slow can expire a session. Real clocks drift far
+    // less.
     constexpr std::int64_t harmful_drift_ppm = 100'000;
     auto const* const clock = std::get_if<ClockDetails>(&step.action.with);
     if (clock == nullptr) {
@@ -246,6 +248,7 @@ bool can_make_work_fail(Deed const& step)
 
 PeriodsByEffect fault_periods_of(Workload const& workload, ExcuseInputs const& run)
 {
+    // Our choice: the first requests of a client need a few round trips.
     constexpr sim::Duration bootstrap_time{1'000'000'000};
     WorkloadDependencies const dependencies(workload, run);
     // A starting client may ask any broker for metadata or a producer ID.

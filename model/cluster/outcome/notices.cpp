@@ -312,6 +312,7 @@ void add_unfired_fault_notices(Script const& script, RequestFaults const& faults
 static void add_skipped_fault_notice(TimelineState const& steps, Chaos const& chaos,
                                      Findings& notices)
 {
+    // Our choice: fewer attempts may all be skipped by chance.
     constexpr std::uint64_t many_attempts = 5;
     auto const disables = [&](std::uint32_t step) {
         return verb_row(steps.script.action(step).verb).has(VerbRow::disables);

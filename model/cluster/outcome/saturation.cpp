@@ -12,6 +12,7 @@ namespace odradek::kafka {
 
 namespace {
 
+// Our choices: queues grow steeply above this utilization, and a shorter peak is only a burst.
 constexpr std::int64_t saturated_percent = 90;
 constexpr sim::Duration shortest_saturation{2'000'000'000};
 

@@ -170,7 +170,8 @@ Interception OperationFaults::intercept(ProgramContext const& context, Aimed& ai
                                         ProgramOperation const& operation)
 {
     // Each new connection can cost a process of the database, so the later attempts fail slowly.
-    constexpr std::uint64_t quick_failures = 40;
+    constexpr std::uint64_t quick_failures = 40;  // Both are our choices.
+    constexpr sim::Duration slow_failure_time = 4_s;
     aimed.passed += std::max<std::size_t>(operation.contents.size(), 1);
     if (aimed.passed < aimed.occurrence)
         return Interception::pass;
@@ -201,10 +202,13 @@ Interception OperationFaults::intercept(ProgramContext const& context, Aimed& ai
     }
     if (operation.is_http)  // Discards the rest of the request.
         silence(request.link, context.wake_after(1_s));
-    if (operation.is_http || operation.kind <= ProgramOperation::Kind::commit)
+    using enum ProgramOperation::Kind;
+    if (operation.is_http || operation.kind == produce ||
+        operation.kind == unacknowledged_produce || operation.kind == commit)
         return Interception::refuse;
-    return aimed.all.count <= quick_failures ? Interception::disconnect
-                                             : silence(request.link, context.wake_after(4_s));
+    return aimed.all.count <= quick_failures
+               ? Interception::disconnect
+               : silence(request.link, context.wake_after(slow_failure_time));
 }
 
 Interception OperationFaults::on_response(ProgramContext const& context,

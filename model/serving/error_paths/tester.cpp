@@ -19,6 +19,27 @@ namespace {
 
 using CellProgress = ErrorPathCell::Progress;
 
+// These times are our choices, unless a comment names a setting.
+// A program has given up if it is silent for this long, and for several of its longest backoffs. An
+// exponential backoff doubles, so a factor of three also covers its jitter.
+constexpr sim::Duration min_final_silence = 10_s;
+constexpr std::int64_t final_silence_in_backoffs = 3;
+constexpr sim::Duration long_backoff_silence = 70_s;  // Backoffs of a minute are common.
+constexpr sim::Duration killed_program_downtime = 2_s;
+// The first rounds begin after the programs have been up for this long.
+constexpr sim::Duration min_program_uptime = 5_s;
+// The wait for a start, or for an operation to occur: a session timeout, a restart and a backoff.
+constexpr sim::Duration max_wait_for_program = 120_s;
+// Further inputs are sent until the operation occurs. These intervals exceed the defaults of
+// auto.commit.interval.ms and, in the recovery from a parent's fault, of session.timeout.ms.
+constexpr sim::Duration further_input_interval = 6_s;
+constexpr sim::Duration parent_recovery_time = 60_s;
+
+bool is_kill(OperationFault fault)
+{
+    return fault == OperationFault::killed_before || fault == OperationFault::killed_after;
+}
+
 // A program that is killed before a connection must start while that server is unreachable.
 bool starts_in_outage(ErrorPathCell const& cell, OperationFaults const& faults)
 {
@@ -77,7 +98,10 @@ std::uint64_t attempts_before_giving_up(OperationFaults::Aimed const& aimed)
                             [](auto const& one) { return one.second.count == 1; }))
         return 0;
     OperationFaults::Attempts const& own = first->second;
-    return aimed.all.last - own.last > std::max(10_s, 3 * own.longest_gap) ? own.count : 0;
+    return aimed.all.last - own.last >
+                   std::max(min_final_silence, final_silence_in_backoffs * own.longest_gap)
+               ? own.count
+               : 0;
 }
 
 }  // namespace
@@ -95,7 +119,8 @@ ErrorPathTester::ErrorPathTester(Scenario const& scenario)
 // The recordings of version 0.4 have a shorter one.
 sim::Duration ErrorPathTester::outage_time() const
 {
-    return faults_.is_counting() ? spec_->limit : std::min(130_s, spec_->limit);
+    constexpr sim::Duration recorded_outage = 130_s;  // Above the default delivery.timeout.ms.
+    return faults_.is_counting() ? spec_->limit : std::min(recorded_outage, spec_->limit);
 }
 
 void ErrorPathTester::advance(TestedSystem const& system)
@@ -139,17 +164,18 @@ void ErrorPathTester::await_start(TestedSystem const& system)
     if (context.now() >= last_start && system.is_up() &&
         std::ranges::all_of(system.callers, &HttpCaller::has_called))
         stage_begin_ = std::min(stage_begin_, context.now());
-    if (context.now() - 5_s >= stage_begin_) {
+    if (context.now() - min_program_uptime >= stage_begin_) {
         system.stop_inputs();
         stage_ = Stage::warm_up;
         rounds_.begin(context);
-    } else if (context.now() > last_start + 120_s) {
+    } else if (context.now() > last_start + max_wait_for_program) {
         stage_ = Stage::finished;
     }
 }
 
 void ErrorPathTester::end_rounds(TestedSystem const& system)
 {
+    // Our choices: counts must agree in two rounds, and each further round costs every user time.
     constexpr unsigned min_healthy_rounds = 2;
     constexpr unsigned max_healthy_rounds = 6;
     ProgramContext const& context = system.context;
@@ -281,7 +307,7 @@ void ErrorPathTester::end_cell(TestedSystem const& system)
     if (ErrorPathCell& cell = cells_[current_]; cell.progress == CellProgress::healed) {
         cell.progress = CellProgress::recovered;
         add_cells(system.context, &cell);
-        if (faults_.is_counting() && cells_[current_].fault >= OperationFault::killed_before &&
+        if (faults_.is_counting() && is_kill(cells_[current_].fault) &&
             cells_[current_].parent.empty())
             add_restart_cells(cells_[current_]);
     }
@@ -326,7 +352,8 @@ void ErrorPathTester::begin_cell(TestedSystem const& system)
     count_start_operations();
     for (auto const& [client, instance] : system.instances)
         if (is_at_start(next) && instance.workload_name() == next.program && instance.is_running())
-            system.context.cluster.crash_for(system.context.cluster.clients()[client], 2_s);
+            system.context.cluster.crash_for(system.context.cluster.clients()[client],
+                                             killed_program_downtime);
     stage_ = Stage::fault;
     next.progress = CellProgress::not_reached;
     next.reaction = {};
@@ -355,12 +382,13 @@ void ErrorPathTester::await_operation(TestedSystem const& system)
                             ? cells_.end()
                             : std::ranges::find(cells_, cell.parent, &ErrorPathCell::name);
     sim::Duration const parent_time =
-        parent == cells_.end() ? 0_s : parent->end - parent->begin + 60_s;
+        parent == cells_.end() ? 0_s : parent->end - parent->begin + parent_recovery_time;
     if (now - cell.begin > parent_time)
         faults_.heal_earlier(system.context);
-    if (now - cell.begin > 120_s + parent_time) {
+    if (now - cell.begin > max_wait_for_program + parent_time) {
         end_fault(system.context);
-    } else if (now - stage_begin_ >= (parent == cells_.end() ? 6_s : 60_s) &&
+    } else if (now - stage_begin_ >=
+                   (parent == cells_.end() ? further_input_interval : parent_recovery_time) &&
                !system.is_sending()) {
         stage_begin_ = now;
         rounds_.send(system, inputs_per_fault);
@@ -380,7 +408,8 @@ void ErrorPathTester::continue_fault(TestedSystem const& system)
             change_server_links(context.cluster, aimed.broker, &Cluster::cut);
         } else if (cell.fault == OperationFault::leader_lost) {
             context.cluster.crash_for(aimed.broker, failover_time);
-            context.cluster.crash_for(context.cluster.clients()[aimed.client], 2_s);
+            context.cluster.crash_for(context.cluster.clients()[aimed.client],
+                                      killed_program_downtime);
         }
     }
     sim::Duration const elapsed = context.now() - aimed.all.first;
@@ -391,7 +420,7 @@ void ErrorPathTester::continue_fault(TestedSystem const& system)
         is_over = found.has_value();
     } else if (cell.fault == OperationFault::stopped) {
         is_over = stop_instance(system);
-    } else if (cell.fault >= OperationFault::killed_before) {
+    } else if (is_kill(cell.fault)) {
         bool const has_outage = starts_in_outage(cell, faults_);
         sim::Duration const due =
             cell.fault == OperationFault::killed_before && !has_outage ? wait_before_kill : 0_s;
@@ -399,7 +428,8 @@ void ErrorPathTester::continue_fault(TestedSystem const& system)
             has_outage && cell.reaction != ErrorPathCell::Reaction::exited ? outage_time() : 1_s;
         is_over = has_killed_ && elapsed >= due + rest;
         if (elapsed >= due && !std::exchange(has_killed_, true))
-            context.cluster.crash_for(context.cluster.clients()[aimed.client], 2_s);
+            context.cluster.crash_for(context.cluster.clients()[aimed.client],
+                                      killed_program_downtime);
     }
     if (!is_over || awaits_dependence_test(system))
         return;
@@ -414,9 +444,10 @@ ErrorPathTester::reaction(ProgramContext const& context) const
 {
     using enum ErrorPathCell::Reaction;
     OperationFaults::Aimed const& aimed = faults_.last_aimed();
-    // Backoffs of a minute are common. But a repetition knows which attempt is the last.
+    // A repetition knows which attempt is the last.
     sim::Duration const least_silence =
-        !suspected_.empty() && aimed.all.count >= cells_[current_].attempts ? 10_s : 70_s;
+        !suspected_.empty() && aimed.all.count >= cells_[current_].attempts ? min_final_silence
+                                                                            : long_backoff_silence;
     sim::Duration const elapsed = context.now() - aimed.all.first;
     sim::Duration const silence = context.now() - aimed.all.last;
     if (cells_[current_].reaction == exited)
@@ -424,9 +455,11 @@ ErrorPathTester::reaction(ProgramContext const& context) const
     if (aimed.key.second == kafka_connection_name)  // Clients reconnect for ever.
         return elapsed >= outage_time() ? std::optional{retrying} : std::nullopt;
     bool const is_silent =
-        !faults_.is_awaited() && silence >= std::max(least_silence, 3 * aimed.all.longest_gap);
+        !faults_.is_awaited() &&
+        silence >= std::max(least_silence, final_silence_in_backoffs * aimed.all.longest_gap);
     if (elapsed >= spec_->limit || aimed.all.count >= max_fault_attempts)
-        return faults_.is_awaited() || silence < std::max(10_s, 2 * aimed.all.longest_gap)
+        return faults_.is_awaited() ||
+                       silence < std::max(min_final_silence, 2 * aimed.all.longest_gap)
                    ? retrying
                    : gave_up;
     // A consumer that has not committed its input may be in a long backoff.

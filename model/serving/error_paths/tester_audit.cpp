@@ -150,7 +150,10 @@ bool ErrorPathTester::awaits_dependence_test(TestedSystem const& system)
         context.emit(ExternalOutput::Kind::run_queries, 0);
     }
     bool const has_rows = context.observer.flows().has_outputs(*queried_, {});
-    if (context.now() - *queried_ < (has_rows ? 1_s : 10_s))
+    // Our choices: the wait for further rows after the first, and the wait without any.
+    constexpr sim::Duration further_rows_time = 1_s;
+    constexpr sim::Duration query_timeout = 10_s;
+    if (context.now() - *queried_ < (has_rows ? further_rows_time : query_timeout))
         return true;
     if (has_rows && system.is_blocked(cell.begin))
         cell.check = ErrorPathCell::Check::flow;
@@ -178,6 +181,7 @@ ErrorPathTester::Shortfalls ErrorPathTester::shortfalls(TestedSystem const& syst
 void ErrorPathTester::await_late_work(TestedSystem const& system)
 {
     ProgramContext const& context = system.context;
+    // Our choice: Kafka Streams commits every 30 s by default.
     constexpr sim::Duration least_wait = 32_s;
     Shortfalls const found = shortfalls(system);
     std::uint64_t missing = 0;
@@ -210,6 +214,7 @@ void ErrorPathTester::await_late_work(TestedSystem const& system)
 // need.
 OperationFaults::AttemptLimit ErrorPathTester::narrower_fault(TestedSystem const& system) const
 {
+    // Our choice: most programs limit their retries to a few.
     constexpr std::uint64_t usual_attempts = 5;
     ErrorPathCell const& cell = cells_[current_];
     bool const is_stop = cell.fault == OperationFault::stopped;

@@ -89,10 +89,11 @@ bool ErrorPathTester::kills_before_first_commit(TestedSystem const& system)
     ErrorPathCell& cell = cells_[current_ = 0];
     cell.progress = ErrorPathCell::Progress::healed;
     cell.begin = aimed.all.first;
-    cell.end = context.now() + 4_s;
+    constexpr sim::Duration downtime = 4_s;  // Our choice: well within a session timeout.
+    cell.end = context.now() + downtime;
     cell.attempts = aimed.all.count;
     report(context, aimed.client, "gets a fault: " + cell.description());
-    context.cluster.crash_for(context.cluster.clients()[aimed.client], 4_s);
+    context.cluster.crash_for(context.cluster.clients()[aimed.client], downtime);
     faults_.heal(context);
     rounds_.send(system, inputs_per_fault);
     stage_ = Stage::first_commit;

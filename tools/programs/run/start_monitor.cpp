@@ -6,6 +6,8 @@ namespace odradek::cli {
 
 bool StartMonitor::try_start(Instance& instance, sim::Instant now)
 {
+    // Our choices: the time by which the other programs are usually up, and the time for which a
+    // program must outlast its earlier failure to count as up.
     constexpr sim::Instant second_start{15'000'000'000};
     constexpr sim::Duration start_time{4'000'000'000};
     auto const has_come_up = [&](auto const& other) {

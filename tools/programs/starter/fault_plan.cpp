@@ -9,6 +9,7 @@ namespace odradek::cli {
 
 namespace {
 
+// In seconds. Our choice: the inputs of this time show the program's behaviour without faults.
 constexpr std::int64_t inputs_before_faults = 12;
 
 std::string plan_seconds(std::int64_t seconds) { return fmt::format("{}s", seconds); }

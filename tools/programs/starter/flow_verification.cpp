@@ -70,6 +70,7 @@ std::string probe_failure(Probe const& probe)
 
 void keep_flows_that_hold(StarterFindings& found, ScenarioDraft& draft, FlowVerifier const& verify)
 {
+    // Our choice: most inputs. A statement that fails only at the start may belong to a migration.
     constexpr std::size_t min_failures = probe_input_count * 2 / 3;
     for (FailingOperation const& operation : found.probe.failing_operations)
         if (operation.is_invalid_sql && operation.failures >= min_failures &&

@@ -177,6 +177,7 @@ private:
     void count_error(kafka::ExternalInput const& input, std::string const& line)
     {
         using namespace sim::literals;
+        // Our choices: the probe's 15 s of inputs with a margin, and a later period without inputs.
         constexpr sim::Duration input_time = 18_s;
         constexpr sim::Duration quiet_start = 40_s;
         sim::Duration const time = input.time - input_start_;

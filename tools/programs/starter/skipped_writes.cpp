@@ -10,7 +10,8 @@ namespace odradek::cli {
 
 namespace {
 
-constexpr std::size_t few_writes = 3;
+// Our choice: a tenth of the probe's inputs. It allows for a write that is retried or has steps.
+constexpr std::size_t few_writes = probe_input_count / 10;
 
 bool has_example_value(std::string_view bytes, std::string const& value)
 {
@@ -48,7 +49,9 @@ bool WriteSurvey::improves_on(WriteSurvey const& before) const
 WriteSurvey survey_writes(Probe const& probe, FlowInput const& input, DraftJson const& example)
 {
     using namespace sim::literals;
-    constexpr sim::Duration first_half = 7_s;  // Of the inputs.
+    // The time that the probe needs for half of its inputs, in whole seconds.
+    constexpr sim::Duration first_half = 1_s * (std::int64_t{probe_input_count} / 2 / probe_rate);
+    // Our choice: more rare forms of one family are requests with IDs, not separate writes.
     constexpr std::size_t max_rare_forms = 5;
     WriteSurvey survey;
     if (input.items.size() < probe_input_count / 2)
@@ -84,14 +87,19 @@ std::vector<std::pair<std::string, std::string>> deciding_fields(WriteSurvey con
     static importer::Pattern const fixed(R"(true|false|null|\d{4}-\d\d-\d\d(?:T.*|\x20.*)?)");
     static importer::Pattern const uuid("[[:xdigit:]-]{32,36}");
     static importer::Pattern const id_name(".*(?:id|key|name|number|code|ref|sku|email|url)");
+    // The weights are our choice, and only order the trials: a UUID is the strongest single sign of
+    // an ID, but the other two signs together outweigh it.
+    constexpr int uuid_weight = 3;
+    constexpr int written_weight = 2;
+    constexpr int name_weight = 2;
     auto fields = constant_fields(example);
     std::erase_if(fields, [](auto const& field) { return fixed.matches(field.second); });
     std::ranges::stable_sort(fields, std::greater{}, [&](auto const& field) {
         bool const is_written = std::ranges::any_of(survey.skipped, [&](auto const& write) {
             return has_example_value(write.second, field.second);
         });
-        return (uuid.matches(field.second) ? 3 : 0) + (is_written ? 2 : 0) +
-               (id_name.matches(plain_field_name(field.first)) ? 2 : 0);
+        return (uuid.matches(field.second) ? uuid_weight : 0) + (is_written ? written_weight : 0) +
+               (id_name.matches(plain_field_name(field.first)) ? name_weight : 0);
     });
     return fields;
 }

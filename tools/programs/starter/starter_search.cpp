@@ -70,6 +70,7 @@ public:
 
     StarterFindings run()
     {
+        // In seconds. Our choice: three times the default group.initial.rebalance.delay.ms.
         constexpr std::int64_t time_to_join_groups = 10;
         probe_until_complete("the programs", nullptr, 30);
         auto const producers = replace_own_producers(draft_, found_.probe, example_);
@@ -219,7 +220,7 @@ private:
                               std::int64_t seconds)
     {
         constexpr int max_probes = 10;
-        constexpr std::int64_t session_timeout = 45;
+        constexpr std::int64_t session_timeout = 45;  // The default session.timeout.ms.
         for (int count = 0; count < max_probes; ++count) {
             DraftJson json =
                 short_draft(seconds + extra_wait_ + (restarted_.empty() ? 0 : session_timeout));

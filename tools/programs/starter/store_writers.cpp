@@ -19,6 +19,7 @@ static std::string plain_table_name(std::string_view name)
 StoreWriters::Server& StoreWriters::use(std::string const& program, std::string const& service,
                                         sim::Instant time)
 {
+    // Our choice: less than the probe's interval of 500 ms between two calls.
     constexpr sim::Duration before_next_call{300'000'000};
     Server& server = servers_[service];
     server.clients.emplace(program, is_published_);

@@ -97,8 +97,11 @@ FlowItem const* DeadLetterFinder::last_record(Candidate const& topic, ItemStream
 bool DeadLetterFinder::is_only_for_failures(Candidate const& topic, ItemStream const& input,
                                             ItemStream const& output) const
 {
+    // Our choices: a topic that has none of this many successful inputs is not an ordinary output.
+    // The lower number suffices if the topic also has few of the later ones.
     constexpr std::size_t first_inputs = 8;
     constexpr std::size_t many_inputs = 32;
+    constexpr std::ptrdiff_t few_is_one_in = 4;
     constexpr std::size_t max_sample = 500;
     std::size_t earlier = 0;
     std::vector<std::string const*> healthy;
@@ -118,7 +121,7 @@ bool DeadLetterFinder::is_only_for_failures(Candidate const& topic, ItemStream c
                                                    healthy.begin()));
     return clean >= many_inputs ||
            (clean >= first_inputs &&
-            4 * std::ranges::count_if(healthy, is_there) < std::ssize(healthy));
+            few_is_one_in * std::ranges::count_if(healthy, is_there) < std::ssize(healthy));
 }
 
 // The inputs that this topic has, and for which its readers do nothing.

@@ -36,6 +36,7 @@ FailureRateTracker::Sample FailureRateTracker::late_sample() const
 // A two-proportion z-test. The failure rate must also have doubled.
 bool FailureRateTracker::exceeds_a_baseline(std::int64_t min_z_score_squared) const
 {
+    // Our choice: the normal approximation of the test is poor for a smaller sample.
     constexpr std::int64_t min_inputs = 10;
     Sample const late = late_sample();
     return std::ranges::any_of(baselines_, [&](Sample const& early) {
@@ -68,23 +69,31 @@ bool FailureRateTracker::have_failures_stopped(std::int64_t one_in_n) const
 
 bool FailureRateTracker::has_recent_failure() const
 {
+    // Our choice: a failure rate of 5 % has one failure in so many inputs.
     constexpr std::int64_t recent_inputs = 20;
     return successes_since_failure_.value_or(recent_inputs) < recent_inputs;
 }
 
 bool FailureRateTracker::may_have_increased() const
 {
-    return !have_failures_stopped(100'000) && (began_without_failures() || exceeds_a_baseline(4));
+    // Our choices. A suspicion needs less evidence than the verdict of change(), and more to end.
+    constexpr std::int64_t suspicious_z_squared = 4;  // Two standard deviations.
+    constexpr std::int64_t cleared_one_in = 100'000;
+    return !have_failures_stopped(cleared_one_in) &&
+           (began_without_failures() || exceeds_a_baseline(suspicious_z_squared));
 }
 
 FailureRateTracker::Change FailureRateTracker::change() const
 {
+    // Our choices. About 3.5 standard deviations arise by chance in fewer than 1 of 3,000 tests.
+    constexpr std::int64_t conclusive_z_squared = 12;
+    constexpr std::int64_t stopped_one_in = 1000;
     constexpr std::int64_t min_failures = 10;
-    if (late_sample().failures < min_failures || have_failures_stopped(1000))
+    if (late_sample().failures < min_failures || have_failures_stopped(stopped_one_in))
         return Change::none;
-    return exceeds_a_baseline(12)     ? Change::increased
-           : began_without_failures() ? Change::unknown
-                                      : Change::none;
+    return exceeds_a_baseline(conclusive_z_squared) ? Change::increased
+           : began_without_failures()               ? Change::unknown
+                                                    : Change::none;
 }
 
 }  // namespace odradek::kafka::serving

@@ -15,6 +15,7 @@ namespace odradek::kafka::serving {
 
 namespace {
 
+// These three are our choices.
 // A source counts as running if its last input is this recent.
 constexpr sim::Duration flow_source_pause{2'000'000'000};
 // How long the drain phase waits for a running producer to buffer an input again.

@@ -14,7 +14,8 @@ namespace odradek::kafka::serving {
 
 namespace {
 
-// A correct program that rejects some inputs rarely rejects this many in a row.
+// A correct program that rejects some inputs rarely rejects this many in a row. These limits
+// are our choices: at a rejection rate of 50 %, the chances are about 0.1 % and 3 %.
 constexpr std::uint64_t conclusive_failures = 10;
 constexpr std::uint64_t suspicious_failures = 5;
 // A partition with no more keys than this may receive only invalid ones.

@@ -6,6 +6,7 @@ namespace odradek::kafka::serving {
 
 namespace {
 
+// Our choice: the default auto.commit.interval.ms, within which finished work becomes visible.
 constexpr sim::Duration drain_quiet_time{5'000'000'000};
 // librdkafka's reconnect.backoff.max.ms.
 constexpr sim::Duration drain_retry_backoff{10'000'000'000};

@@ -91,12 +91,15 @@ void measure_backlog(GroupBacklog& backlog, PartitionConsumers const& consumers,
     backlog.commit_interval = (state.advanced - state.first_appended) / state.advances;
     // Commits have stopped if they were regular, and the consumers have since fetched for more than
     // three times the usual time and records. Some group members commit only when they rebalance,
-    // so members need more commits to show a pattern.
+    // so members need more commits to show a pattern. The three numbers are our choices.
+    constexpr int unusual_factor = 3;
+    constexpr int min_member_commits = 10;
+    constexpr int min_other_commits = 3;
     backlog.commits_have_stopped =
-        state.advances >= (consumers.has_members ? 10 : 3) &&
+        state.advances >= (consumers.has_members ? min_member_commits : min_other_commits) &&
         consumers.fetched_without_commit >
-            std::max(consumer_grace_period, 3 * backlog.commit_interval) &&
-        backlog.uncommitted.count > 3 * state.advanced_records / state.advances;
+            std::max(consumer_grace_period, unusual_factor * backlog.commit_interval) &&
+        backlog.uncommitted.count > unusual_factor * state.advanced_records / state.advances;
 }
 
 struct StallSymptom {

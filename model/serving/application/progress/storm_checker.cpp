@@ -11,6 +11,7 @@ namespace odradek::kafka::serving {
 
 namespace {
 
+// Kafka defines no request storm, so these limits are our choices.
 constexpr sim::Duration storm_window{1'000'000'000};
 // A request that is retried with a backoff of 50 ms does not count, however many partitions do so.
 constexpr std::int64_t storm_min_repeats = 20;
