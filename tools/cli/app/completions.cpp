@@ -281,7 +281,7 @@ static void completions_options(Options& options, CompletionsArguments& a)
     options.value("SHELL", a.shell, "bash|zsh|fish", "Shell to generate the script for.");
 }
 
-Verb completions_verb()
+Subcommand completions_verb()
 {
     return {completions_options, completions,
             "Examples:\n"

@@ -91,7 +91,7 @@ std::string usage_of(VerbInfo const& verb)
 }
 
 // The list of commands has one entry for all of these.
-bool is_kafka_command(Verb const& verb)
+bool is_kafka_command(Subcommand const& verb)
 {
     return std::string_view{verb.name}.starts_with("kafka-");
 }
@@ -100,7 +100,7 @@ std::string verb_rows()
 {
     std::string text;
     std::string_view group;
-    for (Verb const& verb : verbs()) {
+    for (Subcommand const& verb : verbs()) {
         if (group != verb.group)
             text += fmt::format("{}{}:\n", text.empty() ? "" : "\n", verb.group);
         if (!is_kafka_command(verb))
@@ -127,7 +127,7 @@ std::string help_of(std::string_view name)
 {
     if (name == "kafka" || name == "kafka-*") {
         std::string text = "Usage: odradek COMMAND [OPTION]...\n\n";
-        for (Verb const& verb : verbs())
+        for (Subcommand const& verb : verbs())
             if (is_kafka_command(verb))
                 text += row(verb.name, verb.doc);
         return text;
@@ -174,6 +174,6 @@ static void help_options(Options& options, HelpArguments& a)
                   "Command to describe. Omit it to list all commands.");
 }
 
-Verb help_verb() { return {help_options, help}; }
+Subcommand help_verb() { return {help_options, help}; }
 
 }  // namespace odradek::cli

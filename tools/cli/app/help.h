@@ -13,6 +13,6 @@ std::string short_help();                    // Without arguments: two examples 
 std::string help_of(std::string_view verb);  // Empty: the program. Throws for an unknown verb.
 
 // All commands, in the order of the help.
-std::vector<Verb> verbs();
+std::vector<Subcommand> verbs();
 
 }  // namespace odradek::cli

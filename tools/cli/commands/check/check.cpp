@@ -206,7 +206,7 @@ static void check_options(Options& options, CheckArguments& a)
     options.color(a);
 }
 
-Verb check_verb()
+Subcommand check_verb()
 {
     return {check_options, check,
             "Examples:\n"

@@ -539,7 +539,7 @@ static void explain_options(Options& options, ExplainArguments& a)
     options.color(a);
 }
 
-Verb explain_verb()
+Subcommand explain_verb()
 {
     return {explain_options, explain,
             "Examples:\n"

@@ -319,7 +319,7 @@ static void kafka_configs_options(Options& options, EntityArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_configs_verb()
+Subcommand kafka_configs_verb()
 {
     return {kafka_configs_options, kafka_configs,
             "Examples:\n"

@@ -477,7 +477,7 @@ static void kafka_consumer_groups_options(Options& options, ConsumerGroupsArgume
     add_run_folder(options, a);
 }
 
-Verb kafka_consumer_groups_verb()
+Subcommand kafka_consumer_groups_verb()
 {
     return {kafka_consumer_groups_options, kafka_consumer_groups,
             "Examples:\n"

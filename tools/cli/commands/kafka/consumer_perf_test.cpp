@@ -270,7 +270,7 @@ static void kafka_consumer_perf_test_options(Options& options, PerfArguments& a)
     add_perf_cluster(options, a);
 }
 
-Verb kafka_consumer_perf_test_verb()
+Subcommand kafka_consumer_perf_test_verb()
 {
     return {kafka_consumer_perf_test_options, kafka_consumer_perf_test};
 }

@@ -81,7 +81,7 @@ static void kafka_delete_records_options(Options& options, DeletionArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_delete_records_verb()
+Subcommand kafka_delete_records_verb()
 {
     return {kafka_delete_records_options, kafka_delete_records,
             "Example:\n"

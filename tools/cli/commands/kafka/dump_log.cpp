@@ -148,6 +148,6 @@ static void kafka_dump_log_options(Options& options, DumpArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_dump_log_verb() { return {kafka_dump_log_options, kafka_dump_log}; }
+Subcommand kafka_dump_log_verb() { return {kafka_dump_log_options, kafka_dump_log}; }
 
 }  // namespace odradek::cli

@@ -103,6 +103,6 @@ static void kafka_features_options(Options& options, FeaturesArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_features_verb() { return {kafka_features_options, kafka_features}; }
+Subcommand kafka_features_verb() { return {kafka_features_options, kafka_features}; }
 
 }  // namespace odradek::cli

@@ -264,7 +264,7 @@ static void kafka_get_offsets_options(Options& options, OffsetsArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_get_offsets_verb()
+Subcommand kafka_get_offsets_verb()
 {
     return {kafka_get_offsets_options, kafka_get_offsets,
             "Examples:\n"

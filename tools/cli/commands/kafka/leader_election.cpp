@@ -195,7 +195,7 @@ static void kafka_leader_election_options(Options& options, ElectionArguments& a
     add_run_folder(options, a);
 }
 
-Verb kafka_leader_election_verb()
+Subcommand kafka_leader_election_verb()
 {
     return {kafka_leader_election_options, kafka_leader_election,
             "Example:\n"

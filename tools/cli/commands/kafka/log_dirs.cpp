@@ -150,7 +150,7 @@ static void kafka_log_dirs_options(Options& options, LogDirsArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_log_dirs_verb()
+Subcommand kafka_log_dirs_verb()
 {
     return {kafka_log_dirs_options, kafka_log_dirs,
             "Example:\n"

@@ -241,7 +241,7 @@ static void kafka_metadata_quorum_options(Options& options, QuorumArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_metadata_quorum_verb()
+Subcommand kafka_metadata_quorum_verb()
 {
     return {kafka_metadata_quorum_options, kafka_metadata_quorum,
             "Examples:\n"

@@ -221,7 +221,7 @@ static void kafka_producer_perf_test_options(Options& options, PerfArguments& a)
     add_perf_cluster(options, a);
 }
 
-Verb kafka_producer_perf_test_verb()
+Subcommand kafka_producer_perf_test_verb()
 {
     return {kafka_producer_perf_test_options, kafka_producer_perf_test};
 }

@@ -461,7 +461,7 @@ static void kafka_reassign_partitions_options(Options& options, ReassignmentArgu
     add_run_folder(options, a);
 }
 
-Verb kafka_reassign_partitions_verb()
+Subcommand kafka_reassign_partitions_verb()
 {
     return {kafka_reassign_partitions_options, kafka_reassign_partitions,
             "Examples:\n"

@@ -287,7 +287,7 @@ static void kafka_topics_options(Options& options, TopicsArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_topics_verb()
+Subcommand kafka_topics_verb()
 {
     return {kafka_topics_options, kafka_topics,
             "Example:\n"

@@ -383,6 +383,6 @@ static void kafka_transactions_options(Options& options, TransactionsArguments& 
     add_run_folder(options, a);
 }
 
-Verb kafka_transactions_verb() { return {kafka_transactions_options, kafka_transactions}; }
+Subcommand kafka_transactions_verb() { return {kafka_transactions_options, kafka_transactions}; }
 
 }  // namespace odradek::cli

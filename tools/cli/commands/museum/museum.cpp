@@ -362,7 +362,7 @@ static void museum_options(Options& options, MuseumArguments& a)
     options.exit_code_style(a);
 }
 
-Verb museum_verb()
+Subcommand museum_verb()
 {
     return {museum_options, museum,
             "Examples:\n  odradek museum list\n  odradek museum run truncation-high-watermark "

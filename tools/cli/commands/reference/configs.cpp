@@ -222,7 +222,7 @@ static void configs_options(Options& options, ConfigsArguments& a)
     options.format(a);
 }
 
-Verb configs_verb()
+Subcommand configs_verb()
 {
     return {configs_options, configs,
             "Examples:\n"

@@ -183,7 +183,7 @@ static void examples_options(Options& options, ExamplesArguments& a)
                   "Set the output format of the list (default: text).");
 }
 
-Verb examples_verb()
+Subcommand examples_verb()
 {
     return {examples_options, examples,
             "Examples:\n"

@@ -17,7 +17,7 @@ static ExitCode schema(OutputArguments const& /*none*/)
     return ExitCode::held;
 }
 
-Verb schema_verb()
+Subcommand schema_verb()
 {
     return {+[](Options&, OutputArguments&) {}, schema};
 }

@@ -241,6 +241,6 @@ static void switches_options(Options& options, SwitchesArguments& a)
     options.format(a, "text|json|tsv");
 }
 
-Verb switches_verb() { return {switches_options, switches}; }
+Subcommand switches_verb() { return {switches_options, switches}; }
 
 }  // namespace odradek::cli

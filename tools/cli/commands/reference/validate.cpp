@@ -112,7 +112,7 @@ static void validate_options(Options& options, ScenarioArguments& a)
     options.color(a);
 }
 
-Verb validate_verb()
+Subcommand validate_verb()
 {
     return {validate_options, validate,
             "Exit codes: 0 valid, possibly with warnings; 65 invalid; 74 I/O error.\n"};

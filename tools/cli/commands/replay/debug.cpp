@@ -172,7 +172,7 @@ static void debug_options(Options& options, DebugArguments& a)
     options.quiet(a, "warnings or hints");
 }
 
-Verb debug_verb()
+Subcommand debug_verb()
 {
     return {debug_options, debug,
             "Examples:\n"

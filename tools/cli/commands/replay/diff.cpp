@@ -404,7 +404,7 @@ static void diff_options(Options& options, DiffArguments& a)
     options.quiet(a, "warnings or hints");
 }
 
-Verb diff_verb()
+Subcommand diff_verb()
 {
     return {diff_options, diff,
             "Examples:\n"

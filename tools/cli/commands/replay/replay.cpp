@@ -534,7 +534,7 @@ static void replay_options(Options& options, ReplayArguments& a)
     options.exit_code_style(a);
 }
 
-Verb replay_verb()
+Subcommand replay_verb()
 {
     return {replay_options, replay,
             "Examples:\n"

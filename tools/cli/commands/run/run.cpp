@@ -262,7 +262,7 @@ static ExitCode run(RunArguments const& arguments)
     return run_as_told(with_file_after_share(arguments));
 }
 
-Verb run_verb()
+Subcommand run_verb()
 {
     return {run_options, run,
             "Examples:\n  odradek run leader-crash --story\n  odradek run leader-crash --seeds "

@@ -359,7 +359,7 @@ static void shrink_options(Options& options, ShrinkArguments& a)
     options.color(a);
 }
 
-Verb shrink_verb()
+Subcommand shrink_verb()
 {
     return {shrink_options, shrink,
             "Examples:\n"

@@ -199,6 +199,6 @@ static void storage_options(Options& options, StorageArguments& a)
     options.flag("-v,--verbose", a.verbose, "List every file, or every call of a failed seed.");
 }
 
-Verb storage_verb() { return {storage_options, storage}; }
+Subcommand storage_verb() { return {storage_options, storage}; }
 
 }  // namespace odradek::cli

@@ -224,7 +224,7 @@ static void merge_options(Options& options, SweepArguments& a)
     add_result(options, a);
 }
 
-Verb merge_verb()
+Subcommand merge_verb()
 {
     return {merge_options, merge,
             "Example:\n  odradek merge shard-1 shard-2 shard-3 --out all\n\nThe merged result "

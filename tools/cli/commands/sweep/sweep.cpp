@@ -170,7 +170,7 @@ static void sweep_options(Options& options, SweepCommandArguments& a)
                   "and compare every event.");
 }
 
-Verb sweep_verb()
+Subcommand sweep_verb()
 {
     return {sweep_options, sweep,
             "Examples:\n  odradek sweep scenarios/chaos --seeds 1..1000 --out night\n  odradek "

@@ -21,7 +21,7 @@ namespace {
 // The program as CLI11 knows it, and what is to be done of each verb.
 class Line {
 public:
-    explicit Line(std::vector<Verb> const& verbs, std::string const& behind_verb = {})
+    explicit Line(std::vector<Subcommand> const& verbs, std::string const& behind_verb = {})
     {
         app.name("odradek");
         app.description("What would Kafka do? A deterministic simulator of Apache Kafka clusters.");
@@ -31,7 +31,7 @@ public:
         options.flag("--version", typed.version, "Show the version and the build.");
         app.require_subcommand(0, 1);
         app.allow_extras();
-        for (Verb const& verb : verbs) {
+        for (Subcommand const& verb : verbs) {
             CLI::App* const known = app.add_subcommand(verb.name, verb.doc);
             known->allow_extras();  // We say ourselves what is not known: CLI11 lists it backwards.
             Options behind(*known, behind_verb);
@@ -43,7 +43,7 @@ public:
 
     CLI::App app;
     Command typed;
-    std::map<std::string, Verb::Deed> deeds;
+    std::map<std::string, Subcommand::Deed> deeds;
     std::map<std::string, std::vector<std::string>*> program_commands;  // Null for most verbs.
 };
 
@@ -178,7 +178,7 @@ void mask_setting_arguments(std::vector<std::string>& words)
 
 }  // namespace
 
-Command parse_command(int argc, char const* const* given, std::vector<Verb> const& verbs)
+Command parse_command(int argc, char const* const* given, std::vector<Subcommand> const& verbs)
 {
     // A link to the program with the name of one of Kafka's tools is that verb, and verbs may be
     // called as Kafka calls them, "kafka-topics.sh".
@@ -193,7 +193,7 @@ Command parse_command(int argc, char const* const* given, std::vector<Verb> cons
         std::find_if(words.begin() + std::min(argc, 1), words.end(), [](std::string const& word) {
             return !word.starts_with('-') && word != "help";
         });
-    for (Verb const& verb : verbs)
+    for (Subcommand const& verb : verbs)
         if (named != words.end() && *named == verb.name && verb.prepare != nullptr)
             verb.prepare();
     mask_setting_arguments(words);
@@ -230,11 +230,11 @@ Command parse_command(int argc, char const* const* given, std::vector<Verb> cons
     return std::move(line.typed);
 }
 
-std::vector<VerbInfo> describe_commands(std::vector<Verb> const& verbs)
+std::vector<VerbInfo> describe_commands(std::vector<Subcommand> const& verbs)
 {
     Line const line(verbs);
     std::vector<VerbInfo> commands{info_of(line.app, {})};
-    for (Verb const& verb : verbs) {
+    for (Subcommand const& verb : verbs) {
         commands.push_back(info_of(*line.app.get_subcommand(verb.name), verb.name));
         commands.back().takes_program = line.program_commands.at(verb.name) != nullptr;
         commands.back().examples = verb.examples;

@@ -13,11 +13,11 @@ struct Command {
     std::string verb;  // Empty: none was given.
     bool version{false};
     bool help{false};  // `--help`, for the verb or, without one, for the program.
-    Verb::Deed perform;
+    Subcommand::Deed perform;
 };
 
 // A line that calls one of these verbs. Throws UserError for what cannot be understood.
-Command parse_command(int argc, char const* const* given, std::vector<Verb> const& verbs);
+Command parse_command(int argc, char const* const* given, std::vector<Subcommand> const& verbs);
 
 struct OptionInfo {
     std::vector<std::string> names;  // "--quiet", "-q"; the placeholder of a positional.
@@ -36,6 +36,6 @@ struct VerbInfo {
 };
 
 // The program first, then its verbs in the order of the help.
-std::vector<VerbInfo> describe_commands(std::vector<Verb> const& verbs);
+std::vector<VerbInfo> describe_commands(std::vector<Subcommand> const& verbs);
 
 }  // namespace odradek::cli

@@ -37,6 +37,4 @@ struct Subcommand {
     std::function<Deed(Options&)> declare;
 };
 
-using Verb = Subcommand;  // Its name in older files.
-
 }  // namespace odradek::cli
