@@ -1,9 +1,9 @@
 # Builds the image for kubernetes.yaml. Run this in a checkout:
 #
-#   docker build -t odradek:0.5.0 -f tools/recipes/Dockerfile .
-#   kind load docker-image odradek:0.5.0     # or: minikube image load, docker push
+#   docker build -t odradek:0.6.0 -f tools/recipes/Dockerfile .
+#   kind load docker-image odradek:0.6.0     # or: minikube image load, docker push
 #
-# To add your scenarios, derive an image: FROM odradek:0.5.0, COPY scenarios /scenarios.
+# To add your scenarios, derive an image: FROM odradek:0.6.0, COPY scenarios /scenarios.
 FROM debian:bookworm AS build
 COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
 RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates git \

@@ -6,12 +6,12 @@
 # This starts 8 pods and writes to the folder "nightly" on the volume. The remaining arguments go to
 # `odradek sweep`; scenario files must be in the image. Output and exit code match a local sweep.
 # Repeating the command resumes the sweep; a different command replaces the folder's contents.
-# ODRADEK_IMAGE selects the image (default: odradek:0.5.0, built by the Dockerfile in this folder).
+# ODRADEK_IMAGE selects the image (default: odradek:0.6.0, built by the Dockerfile in this folder).
 # The current kubectl context selects the cluster and namespace.
 set -eu
 
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd -P)
-image=${ODRADEK_IMAGE:-odradek:0.5.0}
+image=${ODRADEK_IMAGE:-odradek:0.6.0}
 shards=$1
 sweep=$2
 shift 2
@@ -33,7 +33,7 @@ done
 # Jobs are immutable and run only once, so delete the previous ones.
 kubectl delete jobs "$job" "$job-result" --ignore-not-found --cascade=foreground >&2
 sed -e "s|odradek-example|$job|; s|value: example|value: $sweep|" \
-  -e "s|image: odradek:0.5.0|image: $image|; s|args: \[.*|args: [$args]|" \
+  -e "s|image: odradek:0.6.0|image: $image|; s|args: \[.*|args: [$args]|" \
   -e "s|value: \"8\"|value: \"$shards\"|; s/^  \(completions\|parallelism\): 8/  \1: $shards/" \
   "$here/kubernetes.yaml" | kubectl apply -f - >&2
 

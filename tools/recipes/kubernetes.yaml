@@ -46,7 +46,7 @@ spec:
               labelSelector: { matchLabels: { app: odradek } }
       containers:
         - name: shard
-          image: odradek:0.5.0
+          image: odradek:0.6.0
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -89,7 +89,7 @@ spec:
               labelSelector: { matchLabels: { app: odradek } }
       containers:
         - name: merge
-          image: odradek:0.5.0
+          image: odradek:0.6.0
           imagePullPolicy: IfNotPresent
           command:
             - sh

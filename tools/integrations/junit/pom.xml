@@ -2,7 +2,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>odradek</groupId>
   <artifactId>odradek-junit</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <description>A JUnit extension that gives a test a simulated Kafka cluster.</description>
   <properties>
     <maven.compiler.release>25</maven.compiler.release>

@@ -22,7 +22,7 @@
     <dependency>
       <groupId>odradek</groupId>
       <artifactId>odradek-junit</artifactId>
-      <version>0.5.0</version>
+      <version>0.6.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
