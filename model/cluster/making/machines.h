@@ -1,4 +1,8 @@
 // Assigns machine models to processes. Without one, computation takes no simulated time.
+//
+// The limits on open files assume one connection per client, and two for each other broker. An
+// application's maximum send() rate on shared cores is computed at startup, assuming that the
+// competing processes run continuously.
 #pragma once
 
 #include <cstdint>

@@ -7,6 +7,10 @@
 // Unlike Kafka: a throttled fetch response has no records, but keeps its other partition updates.
 // Only Produce and Fetch responses carry the throttle time, although other requests also mute the
 // connection. External clients get the time in every response that has the field.
+//
+// Unlike Kafka: when request_percentage throttles a fetch, its size is subtracted from the fetch
+// byte rate only if that rate is being metered. Kafka always subtracts it, which gives the client
+// extra credit if a consumer_byte_rate is set within the same quota window.
 #pragma once
 
 #include <array>

@@ -1,6 +1,9 @@
 // The CPU costs of Kafka's threads in nanoseconds, on one core of speed 1. They are fitted to runs
 // of a warm Kafka 4.1 on virtual EPYC cores, with records of 100 bytes to 10 KiB in batches of one
 // record to 256 KiB; long runs weigh more. Batching dominates: a request costs as much as 100 KB.
+//
+// Recompression on a broker costs the same as compression in a producer; it was not fitted
+// separately.
 #pragma once
 
 #include <cstdint>

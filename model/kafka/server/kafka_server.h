@@ -9,6 +9,9 @@
 //   closing     -> stopped      the session is closed
 //
 // If the session expires, the server keeps serving and registers again.
+//
+// Unlike Kafka, which exits after zookeeper.connection.timeout.ms, a starting server waits
+// indefinitely for ZooKeeper.
 #pragma once
 
 #include <cstdint>

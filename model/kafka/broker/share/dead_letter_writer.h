@@ -1,5 +1,8 @@
 // Produces the records that a share group has rejected, or has delivered too often, to the group's
 // dead-letter topic. Source: ShareGroupDLQStateManager; KIP-1191.
+//
+// Unlike Kafka: a dead letter copies its key and value only from the local log, and is not
+// recompressed.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,8 @@
 // A leader's periodic application of retention to the remote segments. It raises the log start
 // offset before it deletes, and does not wait for followers. Source: RLMExpirationTask.
+//
+// Unlike Kafka: a cancelled task always ends. Kafka's can loop forever while it lists the segments
+// of earlier epochs.
 #pragma once
 
 #include <optional>

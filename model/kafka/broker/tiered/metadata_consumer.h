@@ -1,4 +1,7 @@
 // The consumer that reads the assigned partitions of __remote_log_metadata. Source: ConsumerTask.
+//
+// Unlike Kafka: it uses no fetch session. It skips records of other producers and retries corrupt
+// batches, where Kafka's consumer thread would end.
 #pragma once
 
 #include <cstdint>

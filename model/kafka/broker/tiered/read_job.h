@@ -1,5 +1,7 @@
 // The work of one remote reader thread: a fetch from one remote segment, or a lookup by timestamp.
 // Sources: RemoteLogManager.read, findOffsetByTimestamp.
+//
+// Unlike Kafka before 4.0, a lookup by timestamp does not block a request handler thread.
 #pragma once
 
 #include <cstdint>

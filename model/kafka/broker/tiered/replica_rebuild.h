@@ -1,5 +1,8 @@
 // Restarts a follower's log after a remote segment, with the leader epochs and the producer state
 // that were uploaded with that segment. Sources: TierStateMachine, AbstractFetcherThread; KIP-1023.
+//
+// Unlike Kafka: while a rebuild or the deletion of a remote log blocks the broker's metadata
+// thread, Metadata responses show the state before the blocked update, not after it.
 #pragma once
 
 #include <cstdint>

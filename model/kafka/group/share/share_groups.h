@@ -2,6 +2,8 @@
 // then writes the difference. An operation on share state has three steps: record the intent in
 // __consumer_offsets, call the share coordinators, and record the result. Source:
 // GroupMetadataManager, GroupCoordinatorService.
+//
+// Unlike Kafka: the offset lookups for a group's lag are not retried.
 #pragma once
 
 #include <cstddef>

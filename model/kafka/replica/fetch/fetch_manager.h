@@ -7,6 +7,9 @@
 // parked at its deadline (sim/network/network.h), because a hundred idle brokers would exchange
 // twenty thousand such fetches per second. Leader and follower behave as if they had been
 // exchanged; see model/README.md.
+//
+// Unlike Kafka, which creates a session with the response, it is created when the full fetch
+// request arrives.
 #pragma once
 
 #include <cstdint>

@@ -10,6 +10,9 @@
 // one queue, so an event that waits for ZooKeeper blocks the others.
 //
 // Source: KRaftMigrationDriver; KIP-866, KAFKA-15010, KAFKA-16171, KAFKA-16667.
+//
+// Unlike Kafka, whose brokers switch at once: after the KRaft controller takes over, a partition
+// leader sends its first request to the old controller, which rejects it.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,9 @@
 // Copies ZooKeeper's metadata into the metadata log in one transaction (KIP-868). Each batch is
 // committed before the next one is released. Sources: KRaftMigrationDriver.MigrateMetadataEvent,
 // BufferingBatchConsumer, QuorumController.MigrationRecordConsumer.
+//
+// Unlike Kafka, which alternates between reading configurations and writing batches, all data is
+// read at the start of the transaction.
 #pragma once
 
 #include <cstdint>

@@ -4,6 +4,10 @@
 // LeaderAndIsr, UpdateMetadata and StopReplica.
 //
 // Sources: KafkaController, ControllerEventManager; KAFKA-6082, KIP-380, KIP-497.
+//
+// Unlike Kafka: it processes partitions in ascending order, not in hash map order. It ignores
+// /admin/reassign_partitions and /admin/preferred_replica_election, which tools older than 2.4
+// write, and changes to /brokers/ids/N after registration, because listeners never change.
 #pragma once
 
 #include <cstddef>

@@ -1,6 +1,11 @@
 // A ZooKeeper server process. A standalone server is its own leader. In an ensemble, a server takes
 // part in leader elections and disconnects its clients during them. Source: QuorumPeer,
 // ZooKeeperServer.
+//
+// Unlike ZooKeeper: there are no ACLs, observers, container znodes, persistent watches, local
+// sessions or znode timestamps. Followers ping the leader instead of the reverse, but both sides
+// detect a failure after the same number of ticks. A server detects a disconnected client only when
+// its session expires or moves to another server.
 #pragma once
 
 #include <optional>

@@ -1,6 +1,8 @@
 // A server's persistent state: all proposed transactions, snapshots of the tree, and its epochs.
 // Transactions that arrive during a flush form the next group commit. Autopurge is off, so old
 // files are kept. Source: FileTxnSnapLog, FileTxnLog, SyncRequestProcessor.
+//
+// Unlike ZooKeeper: a restarted server flushes the log before it counts the entries as stored.
 #pragma once
 
 #include <cstddef>
