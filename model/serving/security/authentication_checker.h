@@ -1,4 +1,17 @@
 // Checks the invariant authentication-failed, which reports the failed logins of real clients.
+//
+// A TLS connection without a request can come from a health probe, a client that is shutting down,
+// or one that rejected the certificate. Node.js, and the Java client before 3.2, send no alert in
+// the last case, so the end of the connection decides:
+//
+// - With a close notice, or before the client has read the broker's handshake, the run fails only
+//   if the client never sends a request.
+// - In a Java handshake, within 250 ms of a Java client from 3.2 on closing a working connection,
+//   it is part of that shutdown. A handshake does not show the version, so this can hide a single
+//   rejection by an older Java client on the same ports.
+// - Without a close notice, within 250 ms of the client closing a working connection, the run is
+//   inconclusive (`tls-unconfirmed`).
+// - Without a close notice at any other time, the certificate counts as rejected.
 #pragma once
 
 #include <cstdint>

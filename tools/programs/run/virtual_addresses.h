@@ -1,5 +1,8 @@
 // The host names and ports that programs see in virtual time (see program_run.h). They resemble
 // those of a Compose network.
+//
+// `localhost:PORT` leads to the program's own listener, or else to a broker, to the program or
+// service that declares the port, or to the first one that listens there.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,13 @@
 // Recognizes dead letters by behaviour. A topic holds them if failed inputs arrive there, and
 // healthy ones do not. It is a retry topic instead if its consumer does further work with the ID.
+//
+// - The topic belongs to no flow. At least eight successful inputs precede its first record, and it
+//   has fewer than a quarter of all successful ones, or none of the first 32.
+// - No program reads it, or its readers have committed the record without sending the ID anywhere,
+//   and do so with most of its records.
+// - The ID can be anywhere in the record, also in base64, if it has three characters, or five for a
+//   number. A shorter ID must have the same place as in the failed record, in a topic that no
+//   program reads.
 #pragma once
 
 #include <cstddef>
