@@ -1,4 +1,7 @@
 // The part of an Account that only consumers have: the reasons behind the outcomes of its inputs.
+//
+// Both copies of a duplicate are the same record. The records of deleted topics count, and so do
+// those that a worker thread finishes after a revocation.
 #pragma once
 
 #include <array>

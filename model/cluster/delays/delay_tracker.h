@@ -3,6 +3,9 @@
 // Observations move the first and last record of each batch from queue to queue, which gives the
 // exact time of each stage. Samples record why a queue stands still. A record that leaves a queue
 // is charged with the reasons of the time that it spent there, so its waits add up to its delay.
+//
+// A queued record gets the reason of the queue's first one. The interval between samples is a
+// sixteenth of the wait so far, within 50 to 500 ms.
 #pragma once
 
 #include <memory>

@@ -1,5 +1,14 @@
 // Measures whether each client keeps up: whether its rate of work reaches the rate at which its
 // records arrive. The difference of the two is the growth of its backlog, which is sampled.
+//
+// Each period of steady load is divided into quarters, whose lowest samples are their floors. A
+// client falls behind if two of these hold:
+// - Every sample of the last quarter exceeds every sample of the second.
+// - The floor has grown by a second of arrivals since the first quarter.
+// - The floor still rises after the second quarter.
+//
+// A changing load is also measured over its cycles, the intervals at which a set-workload step
+// recurs. A longer run decides growth that may be chance; see continued_run.h.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,9 @@
 // The continuation of a run: the same seed, with the load and the faults of one moment kept for
 // much longer.
+//
+// Cluster::lasting_backlogs() continues a period of growth for up to 16 further periods. The growth
+// was chance if the backlog returns to its initial size after the first of them, or is below its
+// size at that moment at some time in the last four.
 #pragma once
 
 #include <optional>

@@ -1,5 +1,9 @@
 // The control of a run: its scenario without the faults. A fault excuses a failure only if the
 // control lacks that failure.
+//
+// The control for repeated processing also lacks seeks, changes of a group's offsets or members,
+// added partitions, and a share consumer's rules that return records. Programs have no control run;
+// their recovery inputs take its place.
 #pragma once
 
 #include <memory>

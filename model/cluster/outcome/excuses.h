@@ -1,5 +1,9 @@
 // Decides whether a fault or a bound excuses a failure of a workload. A fault does so only if it
 // affects something that the workload depends on, at that time, and can cause that error.
+//
+// A workload depends on its clients and group, on the brokers with a replica of a topic that it
+// uses, and on every possible controller. Programs depend on everything but unrelated clients and
+// topics. A share group's record needs a fault in both its first and its last delivery.
 #pragma once
 
 #include <functional>

@@ -1,4 +1,6 @@
 // The work that a cluster and its clients have yet to finish after all faults were healed.
+//
+// A timeout follows from Kafka's settings, and starts when the work is first seen after run.settle.
 #pragma once
 
 #include <cstdint>

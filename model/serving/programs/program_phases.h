@@ -5,6 +5,14 @@
 // run.duration all faults heal and the programs get time to catch up (drain). They are then
 // stopped, and the cluster's settle phase begins. Every decision depends only on the simulation and
 // on recorded inputs, so a replay needs no programs.
+//
+// An instance that fails is restarted if it was starting during a fault or in the 45 s after one,
+// other than a kill, stop or earlier pause of its own workload. It is starting until it moves a
+// record or sends a 2xx response, and for at least 10 s if it was started during the fault. A crash
+// loop is five quick failures in a row, or without onFailure, one that no working start follows.
+//
+// Recovery inputs are not sent if expect.skip lists work-not-resumed, or after a step that denies
+// requests for good, such as delete-topic.
 #pragma once
 
 #include <cstdint>

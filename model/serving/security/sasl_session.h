@@ -16,7 +16,8 @@
 namespace odradek::kafka::serving {
 
 // The transport (tools/serve) verifies each token of a client, and replaces it with this
-// result. tools/manual/reference/results.md documents the encoding, which recordings contain.
+// result. Recordings contain its encoding: the outcome (1 byte, in the order below, from 0), the
+// size of the user's name (4 bytes), that name, and the reply.
 struct SaslStep {
     enum class Outcome : std::uint8_t {
         malformed,

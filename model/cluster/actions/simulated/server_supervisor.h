@@ -1,6 +1,11 @@
 // Implements cluster.supervisor: restarts a server that exited, with the kubelet's crash-loop
 // back-off (doBackOff, flowcontrol.Backoff), kills a server whose shutdown takes too long, and
 // probes the brokers (prober.worker).
+//
+// A step or the end of a fault that starts a server resets its back-off, and a shutdown cancels a
+// pending restart. The chaos budget does not prevent a kill. In the settle phase, a server restarts
+// 1 s after an exit, but one that a probe stopped keeps its back-off. The grace period still
+// applies.
 #pragma once
 
 #include <optional>

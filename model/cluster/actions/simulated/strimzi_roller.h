@@ -2,6 +2,24 @@
 // Source: Strimzi's KafkaRoller, KafkaAvailability and KafkaQuorumCheck.
 //
 // Unlike Strimzi: the checks read the controller's state directly instead of using an admin client.
+//
+// The rules:
+// - ZooKeeper servers go first, then controllers (including combined nodes), then brokers. In each
+//   group, unready servers come first, and the leader or active controller last.
+// - A server is ready readinessDelay after its start, and a broker only when it is RUNNING.
+//   Readiness is probed every 100 ms.
+// - A broker waits while one of its partitions has fewer than min.insync.replicas other in-sync
+//   replicas, unless the partition has at most that many replicas.
+// - A controller waits until the other voters that caught up within the quorum's fetch timeout form
+//   a majority. With two voters, one suffices; with one, none.
+// - A server gets 10 attempts, with delays that double from 250 ms, while others may go ahead. Each
+//   waits up to 5 minutes for an unready server. The tenth applies only the min-ISR and quorum
+//   rules. A broker in RECOVERY is never restarted.
+// - A target in the supervisor's back-off is restarted without any check, and any other broker or
+//   controller in back-off fails the reconciliation. Without newRevision, such a target fails it,
+//   and other servers are not examined.
+// - Ten failed attempts, or a server that is unready 5 minutes after its restart, fail the
+//   reconciliation. The roll resumes at the next interval, once all restarted servers are ready.
 #pragma once
 
 #include <string>

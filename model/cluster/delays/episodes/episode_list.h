@@ -1,4 +1,8 @@
 // Collects episodes, and the changing reasons for one that lasts.
+//
+// Kafka's own topics get a line only if the user's topics have none like it, or theirs is over
+// twice as long. If the final healing has to end a fault, the episodes that begin after it are left
+// out, except for truncations.
 #pragma once
 
 #include <map>

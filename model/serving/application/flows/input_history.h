@@ -4,6 +4,9 @@
 //
 // A route is the partition of a record, or the instance that received a call. Each route must
 // recover, because a healthy instance would otherwise hide a broken one.
+//
+// Without `standbys`, an instance is a standby if its first response was 3xx, 421 or 503, and it
+// had no success before the first fault.
 #pragma once
 
 #include <cstdint>

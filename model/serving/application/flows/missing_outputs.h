@@ -1,5 +1,8 @@
 // Checks the invariant output-missing: an input of a flow (see flow_checker.h) has no output, and
 // more time would not have helped.
+//
+// A late or unreadable input has no excuse if the programs have evidently finished with it, as when
+// every group has committed past it, and no queue or changelog can still hold it.
 #pragma once
 
 #include "model/serving/application/flows/flow_check_context.h"

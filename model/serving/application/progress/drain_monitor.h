@@ -2,6 +2,13 @@
 // the time that they get after the faults to finish their work.
 //
 // The weaker the evidence that they are done, the longer they must have been quiet.
+//
+// The cluster must be healthy, the groups must have fetched all records, and no output may be
+// missing. The programs must then be quiet for:
+// - 5 s if all records are committed, and the flows are complete or a group commits;
+// - 350 s if no flow requires outputs, and a group that commits has members and lag;
+// - 45 s otherwise.
+// With endless input, 90 undisturbed seconds suffice if no record has waited for 45 s.
 #pragma once
 
 #include <cstdint>

@@ -3,6 +3,10 @@
 // Lag alone is no violation: a correct consumer may commit rarely, or lose its last commit and get
 // no further records. A stuck group also fails to fetch, repeats itself, has stopped committing,
 // or has lost a member that stopped polling.
+//
+// A partition with uncommitted records is stalled if the group has neither fetched nor committed
+// new ones for half of the drain phase, and for at least 45 s and two commit intervals. After a
+// member has stopped polling, 45 s suffice. Work on another partition's backlog counts as progress.
 #pragma once
 
 #include <string>

@@ -1,5 +1,7 @@
 // The breakdown of record latencies as text, for every command that prints it. A delay is one
 // record's latency, and each of its parts is the time spent waiting for one reason.
+//
+// The summary ignores a completed record's startup waits of up to 12 s.
 #pragma once
 
 #include <cstdint>

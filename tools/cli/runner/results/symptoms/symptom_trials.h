@@ -1,5 +1,8 @@
 // Tests the settings that the first lines of a symptom name, by repeating the run with other
-// values. tools/manual/guides/symptoms.md states the method.
+// values.
+//
+// A timeout that began the episodes is only raised. A value helps if the episodes of that kind
+// shrink by a quarter, and is a remedy if nothing else gets worse.
 #pragma once
 
 #include "tools/cli/runner/results/symptoms/symptoms.h"
