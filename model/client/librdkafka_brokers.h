@@ -12,10 +12,13 @@
 namespace odradek::kafka {
 
 // While a leader that it needs is down, the client keeps refreshing its metadata, however long the
-// reconnect backoff has become.
+// reconnect backoff has become. A broker that has accepted the connection counts as up, even while
+// it does not answer ApiVersions (rd_kafka_toppar_needs_query). So the client keeps a paused
+// leader, which can acknowledge records with acks=1 when it resumes.
 inline void refresh_if_down(Metadata& metadata, NetworkClient const& network, NodeId leader)
 {
-    if (!network.open(leader) && network.last_attempt(leader) != Instant{})
+    if (!network.open(leader) && !network.checking(leader) &&
+        network.last_attempt(leader) != Instant{})
         metadata.request_update();
 }
 

@@ -77,6 +77,22 @@ class Producer(unittest.TestCase):
             self.assertAlmostEqual(longest["ns"] / 1e9, seconds, delta=2)
             self.assertIn("socket.timeout.ms", [part.get("setting") for part in longest["parts"]])
 
+    def test_a_frozen_leader_is_kept_until_api_versions_times_out(self) -> None:
+        for seed in range(4):
+            draw = random.Random(seed)
+            pause = step("pause", "broker:1", f"{draw.randint(11, 13)}s",
+                         at=f"{draw.randint(10_000, 20_000)}ms")
+            config = {"acks": 1, draw.choice(["message.timeout.ms", "socket.timeout.ms"]): 4000}
+            if "socket.timeout.ms" in config:  # It also limits ApiVersions.
+                config["socket.timeout.ms"] = draw.randint(7000, 8000)
+            shop = {"rate": f"{draw.choice([5, 20])}/s"}
+            # With some seeds, the resumed leader acknowledges records before it steps down.
+            for timeout, is_lost in (10_000, True), (500, False):
+                settings = own(config | {"api.version.request.timeout.ms": timeout})
+                _, result = call_json("run", scenario(shop | settings, None, pause), "--seeds", 10)
+                lost = [run["records"]["lost"] for run in result["variants"][0]["runs"]]
+                self.assertEqual(any(lost), is_lost, (config, pause, timeout))
+
     def test_each_record_expires_after_the_message_timeout(self) -> None:
         for seconds in (5, 20):
             result = first_run(scenario(own({"message.timeout.ms": seconds * 1000, "retries": 1}),

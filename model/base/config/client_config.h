@@ -66,6 +66,8 @@ KEYED(ClientKeys, request_timeout, retry_backoff, retry_backoff_max, metadata_ma
 // (librdkafka.h).
 struct ClientConfig : ClientKeys {
     bool is_librdkafka{false};
+    // A librdkafka producer's api.version.request.timeout.ms. `request_timeout` applies too.
+    sim::Duration api_versions_timeout{sim::Duration::forever()};
 
     // The key that has the role of `java_key` in this client's library.
     std::string_view key(std::string_view java_key) const;

@@ -48,6 +48,8 @@ constexpr LibrdkafkaConfigKey rd_keys[] = {
     {"allow.auto.create.topics", "C", RdType::boolean, "false", "",
      "whether the client asks brokers to create a missing topic"},
 
+    {"api.version.request.timeout.ms", "P", RdType::number, "10000", "1 300000",
+     "how long a producer waits for the first response on a new connection"},
     {"acks request.required.acks", "P", RdType::choice, "all", "all 0 1",
      "the acknowledgements that a write requires"},
     {"enable.idempotence", "P", RdType::boolean, "false", "",

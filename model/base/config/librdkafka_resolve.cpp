@@ -159,6 +159,7 @@ ProducerConfig resolve_librdkafka_producer(ConfigMap const& overrides)
     LibrdkafkaValues const values{overrides, Scope::producer};
     ProducerConfig config{};
     config.patience = rd_fill_client(config, values);
+    config.api_versions_timeout = values.time("api.version.request.timeout.ms");
     read(values["acks"], config.acks);
     read(values["compression.type"], config.compression);
     config.enable_idempotence = values.truth("enable.idempotence");

@@ -166,7 +166,8 @@ bool NetworkClient::check_reconnection(Env const& env, ChannelEvent const& event
         return false;
     if (event.kind == ChannelEvent::Kind::connected && connection->state == State::connecting) {
         connection->state = State::checking;
-        connection->setup_deadline = env.now + config_.request_timeout;
+        connection->setup_deadline =
+            env.now + std::min(config_.request_timeout, config_.check_timeout);
         out.send(event.peer, next_correlation_++, MetadataRequest{});
         arm(env, connection->setup_deadline, out);
         return true;

@@ -32,6 +32,8 @@ public:
         Duration request_timeout{30'000'000'000};
         int max_in_flight{5};
         Duration max_idle{Duration::forever()};  // connections.max.idle.ms
+        // Limits check_reconnection(), if it is shorter than request_timeout.
+        Duration check_timeout{Duration::forever()};
     };
     // A request that is over: answered, or lost with its connection.
     struct Request {

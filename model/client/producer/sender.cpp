@@ -28,7 +28,8 @@ NetworkClient::Config network_config(ProducerConfig const& config, Channel chann
             .connection_setup_timeout_max = config.socket_connection_setup_timeout_max,
             .request_timeout = config.request_timeout,
             .max_in_flight = config.max_in_flight_requests_per_connection,
-            .max_idle = config.patience.connections_max_idle};
+            .max_idle = config.patience.connections_max_idle,
+            .check_timeout = config.api_versions_timeout};
 }
 
 Metadata::Config metadata_config(std::uint32_t client, ProducerConfig const& config)

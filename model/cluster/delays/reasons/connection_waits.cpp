@@ -17,6 +17,13 @@ namespace odradek::kafka::delays {
 // A healthy broker responds sooner, unless the request asks it to wait.
 constexpr sim::Duration overdue_response{1'000'000'000};
 
+static Limit response_timeout(ClientConfig const& config, bool awaits_api_versions)
+{
+    if (awaits_api_versions && config.api_versions_timeout < config.request_timeout)
+        return {"api.version.request.timeout.ms", config.api_versions_timeout};
+    return {config.key("request.timeout.ms"), config.request_timeout};
+}
+
 NodeId node_of(std::uint32_t client, Situation const& cluster)
 {
     return cluster.roster.plans()[cluster.names.process_of(client)].node;
@@ -175,7 +182,7 @@ Reason Inspector::response_wait(Connections const& from, NodeId broker) const
     return {WaitKind::request,
             fmt::format("no response from {}{}", cluster_.name(broker),
                         stage == Stage::retransmission ? " before TCP's next retransmission" : ""),
-            {from.config.key("request.timeout.ms"), from.config.request_timeout}};
+            response_timeout(from.config, from.network.checking(broker))};
 }
 
 // Another broker could serve the client, which notices that only after a timeout.
@@ -194,7 +201,7 @@ Reason Inspector::abandoned_peer_wait(Connections const& from, NodeId broker) co
             {"socket.connection.setup.timeout.ms", from.config.socket_connection_setup_timeout}};
     return {WaitKind::request,
             "no response from " + peer,
-            {from.config.key("request.timeout.ms"), from.config.request_timeout}};
+            response_timeout(from.config, from.network.checking(broker))};
 }
 
 // For a request that any broker can answer.
