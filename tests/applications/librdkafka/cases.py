@@ -187,3 +187,33 @@ def generate_with_protocol(seed: int) -> Json:
         scenario["name"] = f"librdkafka-{seed}-change-topic"
     scenario["name"] += change.__name__.removeprefix("use").replace("_", "-")
     return scenario
+
+
+def generate_with_frozen_leader(seed: int) -> Json:
+    """With acks=1, a leader resumes while the client waits for ApiVersions, or soon after that."""
+    rng, scenario = random.Random(-seed - 0.125), generate(seed)
+    scenario["name"] = f"librdkafka-{seed}-frozen-leader"
+    scenario["workloads"]["billing"].pop("throwsAt", None)
+    scenario["workloads"]["shop"]["librdkafkaConfig"] = {
+        "acks": 1,
+        rng.choice(["message.timeout.ms", "socket.timeout.ms"]): rng.choice([3000, 7000]),
+        **some(rng, {"api.version.request.timeout.ms": (0.4, [1000, 20_000])})}
+    scenario["timeline"] = [{"at": f"{FAULTS_FROM + rng.randrange(5000)}ms", "do": "pause",
+                             "target": "broker:1", "for": f"{rng.randint(11, 19)}s"}]
+    return scenario
+
+
+def generate_with_frozen_coordinator(seed: int) -> Json:
+    """The group's coordinator, which leads no partition of the topic, outlasts the timeouts."""
+    rng, scenario = random.Random(-seed - 0.0625), generate(seed)
+    scenario["name"] = f"librdkafka-{seed}-frozen-coordinator"
+    scenario["cluster"]["brokers"]["count"] = 4
+    scenario["topics"] = {"orders": {"assignment": {"0": [1, 2, 3]}},
+                          "__consumer_offsets": {"assignment": {"0": [4, 2, 3]}}}
+    scenario["workloads"]["billing"].pop("throwsAt", None)
+    # Otherwise commits, heartbeats and records coincide, and the client's startup time orders them.
+    scenario["workloads"]["billing"]["start"] = f"{GROUP_START + rng.randrange(1000)}ms"
+    scenario["workloads"]["shop"] |= {"stop": "130s", "rate": "5/s", "librdkafkaConfig": {}}
+    scenario["timeline"] = [{"at": f"{FAULTS_FROM + rng.randrange(5000)}ms", "do": "pause",
+                             "target": "broker:4", "for": f"{rng.randint(70, 100)}s"}]
+    return scenario

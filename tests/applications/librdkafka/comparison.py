@@ -12,7 +12,14 @@ from typing import Any
 
 from launch import Launcher, command_of
 
-from librdkafka.cases import Json, generate, generate_with_limit, generate_with_protocol
+from librdkafka.cases import (
+    Json,
+    generate,
+    generate_with_frozen_coordinator,
+    generate_with_frozen_leader,
+    generate_with_limit,
+    generate_with_protocol,
+)
 
 CLIENT = Path(__file__).with_name("client.py")
 RELATIVE_TOLERANCE, ABSOLUTE_TOLERANCE = 0.25, 0.2  # The second is in seconds.
@@ -130,4 +137,8 @@ CASES = {"librdkafka-sample": Agreement([1, 1021, 3015], 3, 3),
          "librdkafka-limits-sample": Agreement([7005, 7007, 7009], 3, 1, generate_with_limit),
          "librdkafka-limits": Agreement(list(range(8001, 8041)), 38, 26, generate_with_limit),
          "librdkafka-protocols": Agreement(list(range(9201, 9221)), 17, 12,
-                                           generate_with_protocol)}
+                                           generate_with_protocol),
+         "librdkafka-frozen-leader": Agreement(list(range(10_101, 10_121)), 14, 14,
+                                               generate_with_frozen_leader),
+         "librdkafka-frozen-coordinator": Agreement(list(range(11_201, 11_221)), 14, 16,
+                                                    generate_with_frozen_coordinator)}
