@@ -291,6 +291,25 @@ class Consumer(unittest.TestCase):
             result = first_run(scenario(own({}), billing, frozen))
             self.assertEqual(named(result, "accounts", "billing")["repeated"], 0, seed)
 
+    def test_a_retried_commit_renews_the_session_that_its_member_gave_up(self) -> None:
+        for seed in range(4):
+            draw = random.Random(seed)
+            session = draw.choice([15, 20, 25])
+            billing = own(EARLIEST | {"session.timeout.ms": session * 1000,
+                                      "enable.auto.commit": False}) | {"commit": "sync"}
+            case = scenario(own({}) | {"stop": "80s"}, billing,
+                            step("pause", "broker:4", "70s", f"{draw.randint(12_000, 15_000)}ms"))
+            case["cluster"]["brokers"]["count"] = 4
+            case["topics"]["__consumer_offsets"] = {"assignment": {"0": [4, 2, 3]}}
+            # With some seeds, the member also asks the frozen broker for the next coordinator.
+            delay, repeated = min(
+                (named(run, "delays", "billing")["longest"]["ns"] / 1e9,
+                 named(run, "accounts", "billing")["repeated"])
+                for run in (first_run(case, "--seed", each) for each in range(1, 5)))
+            self.assertEqual(repeated, 0, seed)
+            # The heartbeat times out, and the new member then waits for the old one.
+            self.assertAlmostEqual(delay, 2 * session + 1.5, delta=2)
+
     def test_a_fetch_may_wait_longer_than_the_socket_timeout(self) -> None:
         for wait in 3000, 8000:
             billing = own(EARLIEST | {"fetch.min.bytes": 10**6, "fetch.wait.max.ms": wait,

@@ -131,7 +131,8 @@ bool AbstractCoordinator::expire_session(GroupTurn const& context, NextOf& next)
         next.consider(deadline);
         return false;
     }
-    context.coordinator.mark_unknown(context, CoordinatorNews::Kind::silent);
+    if (!heartbeat_in_flight_)  // Otherwise, it keeps the connection until that times out.
+        context.coordinator.mark_unknown(context, CoordinatorNews::Kind::silent);
     reset_generation(context, Reason::generation_over, false);
     context.coordinator.look_up(context);
     return true;

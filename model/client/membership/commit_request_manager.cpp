@@ -142,7 +142,8 @@ void CommitRequestManager::go_on_with_sync(GroupTurn const& context)
         sync_.at = std::min(context.env.now + context.config.retry_backoff, sync_.deadline);
         return;
     }
-    sync_.at = sync_.deadline;
+    // librdkafka's deadline limits only the wait for a coordinator.
+    sync_.at = context.config.is_librdkafka ? Instant::never() : sync_.deadline;
     send(context, {.offsets = sync_.offsets, .synchronous = true});
 }
 
@@ -334,7 +335,23 @@ void CommitRequestManager::commit_failed(GroupTurn const& context, Commit const&
         record_hit("auto-commit-retries-deleted-topic", {.is_provisional = true});
     context.out.note(words::CommitFailed{context.plan.client_id, context.plan.group,
                                          commit.offsets.size(), error});
-    if (commit.synchronous && sync_.state == Sync::under_way) {
+    bool const is_awaited = commit.synchronous && sync_.state == Sync::under_way;
+    if (context.config.is_librdkafka && should_retry &&
+        (is_awaited || (commit.automatic && !commit.before_join)) &&
+        commit.number == last_number_ && commit.retries < librdkafka::request_retries) {
+        retry_ = commit;
+        if (next_epoch)
+            retry_->sent = context.member.identity();
+        retry_at_ = context.env.now +
+                    exponential_backoff(context.env, commit_site, context.config.retry_backoff,
+                                        context.config.retry_backoff_max, retry_->retries++);
+        if (is_awaited) {
+            ++sync_.failures;
+            sync_.at = sync_.deadline = retry_at_ + context.config.request_timeout;
+        }
+        return;
+    }
+    if (is_awaited) {
         if (should_retry) {
             sync_.at = context.env.now +
                        exponential_backoff(context.env, commit_site, context.config.retry_backoff,
@@ -343,16 +360,6 @@ void CommitRequestManager::commit_failed(GroupTurn const& context, Commit const&
         }
         sync_.state = Sync::failed;
         sync_.error = error;
-    }
-    if (context.config.is_librdkafka && commit.automatic && !commit.before_join && should_retry &&
-        commit.number == last_number_ && commit.retries < librdkafka::request_retries) {
-        retry_ = commit;
-        if (next_epoch)
-            retry_->sent = context.member.identity();
-        retry_at_ = context.env.now +
-                    exponential_backoff(context.env, commit_site, context.config.retry_backoff,
-                                        context.config.retry_backoff_max, retry_->retries++);
-        return;
     }
     ++context.statistics.commits_failed;
     context.out.observe(ClientError{context.plan.client, "commit", to_string(error)});
