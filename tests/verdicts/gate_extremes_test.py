@@ -6,7 +6,7 @@ While a value does harm, the next milder one follows.
 A run is *harmed* if a figure is above twice the safe cluster's worst in that campaign, and a delay
 also above 9 s. One run of each campaign screens a value. Its harm is *clear* if 4 of 12 further
 runs are harmed in the same figure. Only then does `assess` run, until a row fails or names the key.
-A row that only names it must fail with the safe cluster as its reference.
+With the safe cluster as its reference, that row must fail, and name the key.
 
 CI tries one key. EXTREMES_KEYS is a regular expression; "." takes up to an hour.
 """
@@ -101,11 +101,18 @@ def warning_of_assess(cluster: Json, key: str) -> tuple[str, str]:
     return ("in doubt", doubts[0]) if doubts else ("missed", "")
 
 
-def fails_against(reference: Json, cluster: Json, row: str, key: str) -> bool:
+def blame_against(reference: Json, cluster: Json, row: str, key: str) -> str | None:
+    """Return where the failed comparison names the key: in a "finding", or as the only "change"."""
     with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
         print(json.dumps(reference), file=file, flush=True)
         result = assessment(cluster, row, "--reference", file.name)
-    return result["verdict"] == "violated" and key in " ".join(result["reference"]["worse"])
+    comparison = result["reference"]
+    if result["verdict"] != "violated":
+        return None
+    if key in " ".join(comparison["worse"]):
+        return "finding"
+    return "change" if {one["pointer"].rpartition("/")[2]
+                        for one in comparison["changes"]} == {key} else None
 
 
 def outcome_of(scope: str, key: Json, value: object) -> tuple[str, str]:
@@ -118,9 +125,10 @@ def outcome_of(scope: str, key: Json, value: object) -> tuple[str, str]:
         if harm is None:
             return "harmless", text
         outcome, row = warning_of_assess(cluster, key["name"])
-        if outcome == "named" and not fails_against(extremes.safe_cluster(name), cluster, row,
-                                                    key["name"]):
-            outcome = "missed"
+        if outcome in ("fails", "named"):
+            blame = blame_against(extremes.safe_cluster(name), cluster, row, key["name"])
+            if blame is None or (outcome, blame) == ("named", "change"):
+                outcome = "missed"
     except UnusableValueError:
         return "unusable", text
     except CrashError as error:
