@@ -4,6 +4,7 @@ GNU parallel and Slurm are used where they are installed. Of Slurm one node is s
 alone; that takes root.
 """
 
+import json
 import os
 import shutil
 import signal
@@ -230,6 +231,36 @@ class Recipes(unittest.TestCase):
             for each in done[:-1]:
                 self.assertEqual(each.returncode, 0, f"{each.args}\n{each.stdout}{each.stderr}")
             self.assertEqual((done[-1].returncode, done[-1].stdout), (one.returncode, one.stdout))
+
+    def test_a_merge_request_fails_for_what_it_makes_worse(self):
+        os.makedirs(self.path("odradek", "bin"))
+        os.symlink(PROGRAM, self.path("odradek", "bin", "odradek"))
+        os.symlink(shutil.which("true"), self.path("odradek", "bin", "apt-get"))
+        self.environment["PATH"] = self.path("odradek", "bin") + ":" + self.environment["PATH"]
+
+        def shell(text, **more):
+            return self.run_here("bash", "-ec", text, **more)
+
+        def commit(retention_ms):
+            cluster = {"version": 1, "extends": "checkout", "topics": {"audit": {
+                "replicationFactor": 3, "config": {"retention.ms": retention_ms}}}}
+            done = shell('git init -q origin; cd origin; echo "$TEXT" >cluster.json; git add .;'
+                         "git -c user.name=test -c user.email=test@localhost commit -qm change;"
+                         "git rev-parse HEAD", TEXT=json.dumps(cluster))
+            self.assertEqual(done.returncode, 0, done.stderr)
+            return done.stdout.strip()
+
+        with open(os.path.join(RECIPES, "gitlab-ci.yml"), encoding="utf-8") as file:
+            script = "\n".join(yaml.safe_load(file)["assess"]["script"]) + " --only headroom"
+        long, short = commit(259_200_000), commit(259_200)
+        commit(259_201)
+        for base, code in (long, 1), (short, 0):
+            # Like GitLab's clone, this one lacks the base commit.
+            done = shell('rm -rf job; git clone -q --depth 1 "file://$PWD/origin" job;'
+                         "tar -czf job/odradek.tar.gz odradek; cd job\n" + script,
+                         CLUSTER="cluster.json", CI_MERGE_REQUEST_DIFF_BASE_SHA=base)
+            self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+            self.assertIn("retention.ms", done.stdout)
 
 
 if __name__ == "__main__":
