@@ -84,7 +84,9 @@ std::optional<std::string> read_named_file(std::string const& path)
         if (error.code != ExitCode::io)
             throw;
         // The reader says so at the place that names the file.
-        GalleryScenario const* const found = find_in_gallery(without_dots(path));
+        GalleryScenario const* found = find_in_gallery(without_dots(path));
+        if (found == nullptr)  // An example's name must not depend on the current folder.
+            found = find_in_gallery(std::filesystem::path{path}.filename().string());
         return found == nullptr ? std::nullopt : std::optional{std::string{found->text}};
     }
 }
