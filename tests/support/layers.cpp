@@ -69,7 +69,7 @@ std::vector<LayeredFolder> const& layered_folders()
             {"cli/runner"},
             {"cli/report", "import", "real"},
             {"library"},
-            {"assess/common"},
+            {"assess/findings"},
             {"assess/explore", "serve"},
             {"assess", "programs"},
             {"programs/starter"},

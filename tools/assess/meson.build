@@ -1,5 +1,5 @@
-subdir('common')
 subdir('explore')
+subdir('findings')
 subdir('headroom')
 subdir('output')
 subdir('patch')

@@ -37,7 +37,7 @@ TESTS_OF = {
     "model/serving/programs": ["programs"],
     "model/serving/schemas": ["programs/schemas", "programs/schema_fuzz", "serve/registry"],
     "sim/backends": ["durability", "tools/storage_plugin"],
-    "tools/assess/common": ["tools/assess", "tools/explore"],
+    "tools/assess/findings": ["tools/assess", "tools/explore"],
     "tools/assess/explore": ["tools/explore"],
     "tools/cli": ["tools/cli", "tools/summary"],
     "tools/cli/commands/ctl": ["serve/control"],

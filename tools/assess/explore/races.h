@@ -10,7 +10,7 @@
 
 #include "model/cluster/findings/finding.h"
 #include "model/scenario/scenario.h"
-#include "tools/assess/common/recurrence.h"
+#include "tools/assess/findings/recurrence.h"
 #include "tools/cli/runner/runs/campaign_runner.h"
 
 namespace odradek::cli::explore {

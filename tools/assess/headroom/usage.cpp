@@ -17,7 +17,7 @@
 #include "sim/random/distribution.h"
 #include "sim/random/words.h"
 #include "sim/wide.h"
-#include "tools/assess/common/fault_times.h"
+#include "tools/assess/findings/fault_times.h"
 #include "tools/cli/runner/results/delays/delay_text.h"
 
 namespace odradek::cli::assess {

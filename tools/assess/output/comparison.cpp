@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/base/words/listed.h"
-#include "tools/assess/common/result_output.h"
+#include "tools/assess/findings/result_output.h"
 #include "tools/assess/output/sentences.h"
 
 namespace odradek::cli::assess {

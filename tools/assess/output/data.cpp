@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/trace/one_line.h"
-#include "tools/assess/common/result_output.h"
+#include "tools/assess/findings/result_output.h"
 #include "tools/assess/output/comparison.h"
 #include "tools/assess/output/headroom_text.h"
 #include "tools/assess/output/origins.h"

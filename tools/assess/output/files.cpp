@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "tools/assess/common/result_output.h"
+#include "tools/assess/findings/result_output.h"
 #include "tools/assess/output/comparison.h"
 #include "tools/assess/output/headroom_text.h"
 #include "tools/assess/output/origins.h"

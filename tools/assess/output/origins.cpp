@@ -11,7 +11,7 @@
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/words/listed.h"
 #include "sim/trace/one_line.h"
-#include "tools/assess/common/result_output.h"
+#include "tools/assess/findings/result_output.h"
 #include "tools/assess/output/reasons.h"
 #include "tools/assess/output/sentences.h"
 #include "tools/cli/output/counted.h"

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/assess/common/finding_folder.h"
+#include "tools/assess/findings/finding_folder.h"
 #include "tools/assess/output/confirmation.h"
 #include "tools/assess/patch/patch.h"
 #include "tools/assess/verdict/assessment.h"

@@ -10,7 +10,7 @@
 #include "model/cluster/cluster.h"
 #include "model/cluster/situation.h"
 #include "sim/wide.h"
-#include "tools/assess/common/fault_times.h"
+#include "tools/assess/findings/fault_times.h"
 #include "tools/assess/plan/setup.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/runner/runs/one_run.h"

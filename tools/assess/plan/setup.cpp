@@ -10,11 +10,11 @@
 #include "model/base/words/listed.h"
 #include "model/scenario/extensions.h"
 #include "sim/wide.h"
-#include "tools/assess/common/fault_times.h"
-#include "tools/assess/common/scenario_edits.h"
 #include "tools/assess/explore/space/baseline.h"
 #include "tools/assess/explore/space/features.h"
 #include "tools/assess/explore/space/reduction.h"
+#include "tools/assess/findings/fault_times.h"
+#include "tools/assess/findings/scenario_edits.h"
 #include "tools/assess/plan/scale_factors.h"
 
 namespace odradek::cli::assess {

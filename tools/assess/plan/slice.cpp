@@ -7,9 +7,9 @@
 
 #include "model/scenario/conditions/needs.h"
 #include "model/scenario/extensions.h"
-#include "tools/assess/common/scenario_edits.h"
 #include "tools/assess/explore/space/features.h"
 #include "tools/assess/explore/space/reduction.h"
+#include "tools/assess/findings/scenario_edits.h"
 #include "tools/assess/plan/setup.h"
 
 namespace odradek::cli::assess {

@@ -15,8 +15,8 @@
 #include "model/scenario/selector.h"
 #include "model/scenario/units.h"
 #include "sim/random/chance.h"
-#include "tools/assess/common/fault_times.h"
 #include "tools/assess/explore/space/faults.h"
+#include "tools/assess/findings/fault_times.h"
 
 namespace odradek::cli::assess {
 

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "tools/assess/common/scenario_edits.h"
+#include "tools/assess/findings/scenario_edits.h"
 #include "tools/assess/plan/slice.h"
 
 namespace odradek::cli::assess {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/assess/common/time_budget.h"
+#include "tools/assess/findings/time_budget.h"
 #include "tools/assess/plan/scaling.h"
 #include "tools/assess/runs/sample.h"
 

@@ -8,7 +8,7 @@
 #include <optional>
 #include <utility>
 
-#include "tools/assess/common/recurrence.h"
+#include "tools/assess/findings/recurrence.h"
 
 namespace odradek::cli::assess {
 

@@ -7,7 +7,7 @@
 #include <set>
 #include <vector>
 
-#include "tools/assess/common/remedy_search.h"
+#include "tools/assess/findings/remedy_search.h"
 #include "tools/assess/runs/reference_runs.h"
 #include "tools/assess/verdict/assessment.h"
 

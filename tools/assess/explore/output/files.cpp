@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "tools/assess/common/result_output.h"
 #include "tools/assess/explore/output/formats.h"
 #include "tools/assess/explore/output/text.h"
+#include "tools/assess/findings/result_output.h"
 #include "tools/cli/report/written_reports.h"
 #include "tools/cli/runner/runs/all_runs.h"
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "tools/assess/common/finding_folder.h"
 #include "tools/assess/explore/search/exploration.h"
+#include "tools/assess/findings/finding_folder.h"
 #include "tools/cli/runner/options/report_files.h"
 
 namespace odradek::cli::explore {

@@ -1,9 +1,9 @@
 // The JSON result; tools/manual/reference/explore.md describes its fields.
 #include <nlohmann/json.hpp>
 
-#include "tools/assess/common/result_output.h"
 #include "tools/assess/explore/output/formats.h"
 #include "tools/assess/explore/output/text.h"
+#include "tools/assess/findings/result_output.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/runner/results/violation_causes.h"
 

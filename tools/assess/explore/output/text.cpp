@@ -8,8 +8,8 @@
 
 #include "model/scenario/extensions.h"
 #include "sim/trace/one_line.h"
-#include "tools/assess/common/finding_folder.h"
 #include "tools/assess/explore/space/features.h"
+#include "tools/assess/findings/finding_folder.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/paragraph.h"
 #include "tools/cli/runner/results/cause_summary.h"

@@ -6,11 +6,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "tools/assess/common/remedy_search.h"
-#include "tools/assess/common/scenario_edits.h"
 #include "tools/assess/explore/search/internal_topics.h"
 #include "tools/assess/explore/search/remedy_candidates.h"
 #include "tools/assess/explore/space/adaptation.h"
+#include "tools/assess/findings/remedy_search.h"
+#include "tools/assess/findings/scenario_edits.h"
 
 namespace odradek::cli::explore {
 

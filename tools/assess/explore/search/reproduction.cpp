@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "tools/assess/common/scenario_edits.h"
+#include "tools/assess/findings/scenario_edits.h"
 
 namespace odradek::cli::explore {
 

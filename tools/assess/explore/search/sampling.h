@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "tools/assess/common/recurrence.h"
 #include "tools/assess/explore/search/trial.h"
+#include "tools/assess/findings/recurrence.h"
 
 namespace odradek::cli::explore {
 

@@ -9,9 +9,9 @@
 #include "model/base/observations/any.h"
 #include "model/causes/acceptance.h"
 #include "model/causes/detection.h"
-#include "tools/assess/common/fault_times.h"
 #include "tools/assess/explore/space/classes.h"
 #include "tools/assess/explore/space/features.h"
+#include "tools/assess/findings/fault_times.h"
 #include "tools/cli/runner/results/violation_causes.h"
 
 namespace odradek::cli::explore {

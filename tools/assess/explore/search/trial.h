@@ -12,9 +12,9 @@
 #include <vector>
 
 #include "model/cluster/cluster.h"
-#include "tools/assess/common/time_budget.h"
 #include "tools/assess/explore/search/symptoms.h"
 #include "tools/assess/explore/space/timings.h"
+#include "tools/assess/findings/time_budget.h"
 #include "tools/cli/output/phase_progress.h"
 
 namespace odradek::kafka::explain {

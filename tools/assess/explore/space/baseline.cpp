@@ -16,8 +16,8 @@
 #include "model/scenario/properties/condition_parts.h"
 #include "model/scenario/sections/stored_data.h"
 #include "model/scenario/verbs.h"
-#include "tools/assess/common/fault_times.h"
 #include "tools/assess/explore/space/features.h"
+#include "tools/assess/findings/fault_times.h"
 
 namespace odradek::cli::explore {
 

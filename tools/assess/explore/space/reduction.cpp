@@ -16,10 +16,10 @@
 #include "model/scenario/named_subject.h"
 #include "model/scenario/properties/condition_parts.h"
 #include "model/scenario/reader.h"
-#include "tools/assess/common/fault_times.h"
-#include "tools/assess/common/scenario_edits.h"
 #include "tools/assess/explore/space/baseline.h"
 #include "tools/assess/explore/space/features.h"
+#include "tools/assess/findings/fault_times.h"
+#include "tools/assess/findings/scenario_edits.h"
 
 namespace odradek::cli::explore {
 

@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 
 #include "model/scenario/json.h"
-#include "tools/assess/common/result_output.h"
-#include "tools/assess/common/scenario_edits.h"
+#include "tools/assess/findings/result_output.h"
+#include "tools/assess/findings/scenario_edits.h"
 #include "tools/assess/output/output.h"
 #include "tools/assess/plan/input_text.h"
 #include "tools/assess/reference/reference_input.h"

@@ -7,11 +7,11 @@
 
 #include <fmt/format.h>
 
-#include "tools/assess/common/result_output.h"
-#include "tools/assess/common/scenario_edits.h"
 #include "tools/assess/explore/output/formats.h"
 #include "tools/assess/explore/output/text.h"
 #include "tools/assess/explore/space/features.h"
+#include "tools/assess/findings/result_output.h"
+#include "tools/assess/findings/scenario_edits.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/csv_line.h"
 #include "tools/cli/output/terminal.h"

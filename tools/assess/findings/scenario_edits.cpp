@@ -1,4 +1,4 @@
-#include "tools/assess/common/scenario_edits.h"
+#include "tools/assess/findings/scenario_edits.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "tools/assess/common/result_output.h"
+#include "tools/assess/findings/result_output.h"
 
 #include <cstdio>
 #include <exception>

@@ -1,4 +1,4 @@
-#include "tools/assess/common/finding_folder.h"
+#include "tools/assess/findings/finding_folder.h"
 
 #include <fmt/format.h>
 

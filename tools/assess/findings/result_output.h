@@ -9,7 +9,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "tools/assess/common/recurrence.h"
+#include "tools/assess/findings/recurrence.h"
 #include "tools/cli/host/exit_code.h"
 #include "tools/cli/output/table.h"
 #include "tools/cli/output/terminal.h"
