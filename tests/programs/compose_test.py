@@ -6,9 +6,14 @@ tests/applications/compose_agreement.py compares the values with those of Compos
 import json
 import resource
 import signal
+import sys
+from pathlib import Path
 
 from harness import main
 from starter_test import SLEEPER, StarterCase
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "importer"))
+from variable_chains import Chains
 
 ONE_SERVICE = "services: { app: { build: . } }"
 # Prints the jar that a JVM would run.
@@ -227,6 +232,39 @@ services: { c: { depends_on: { b: { condition: service_started } }, environment:
                 "app": {"image": "python", "command": "env"}}})})
             done = self.odradek("test", "compose.yaml")
             self.assertEqual(done.returncode == 65, is_invalid, done)
+
+    def test_generated_variables_pass_through_arg_and_env(self):
+        """A value of .env is deferred, and so is a secret in a build argument."""
+        names = ("X_A", "X_B", "A_PASSWORD", "B_PASSWORD")
+        for first_seed in range(0, 30, 10):
+            project: dict = {}
+            files = {".env": "\n".join(Chains(first_seed, names).define({}, project)),
+                     "show": reporter("$HOSTNAME $X_RESULT")}
+            services, expected = {}, []
+            for i in range(10):
+                chains = Chains(first_seed + i + 100, names)
+                given = {name: chains.value(project) for name in chains.draws.sample(names, 2)}
+                scope = dict(given)
+                lines = [f"ARG {name}" for name in given]
+                lines += [f"ARG {line}" for line in chains.define({}, scope, ("X_C", "X_D"))]
+                lines += [f"ENV {line}" for line in chains.define({}, scope)]
+                value = chains.number(scope)
+                files[f"p{i}.Dockerfile"] = "\n".join([
+                    "FROM debian", "COPY show /app/", *lines, f"ENV X_RESULT={value.written}",
+                    'CMD ["/app/show"]'])
+                services[f"p{i}"] = {"build": {
+                    "context": ".", "dockerfile": f"p{i}.Dockerfile",
+                    "args": {name: one.written for name, one in given.items()}}}
+                expected.append(f"p{i}-0 {value.text}")
+            files["compose.yaml"] = json.dumps({"services": services})
+            self.assertEqual(self.result_of(files), expected, files)
+
+    def test_a_secret_selects_no_default_in_a_script(self):
+        self.write({"compose.yaml": json.dumps({"services": {"app": {
+            "image": "python", "command": "sleep 999", "environment": {"A_TOKEN": "sesame"},
+            "healthcheck": {"test": "curl localhost:8000/up?a=$${A_TOKEN:-unused}"}}}})})
+        scenario, _ = self.start("compose.yaml", "--allow-programs")
+        self.assertNotRegex(scenario["workloads"]["app"]["readyPath"], "unused|sesame")
 
     def test_unsupported_forms_are_errors(self):
         for line, code in (("ENV A=${B%x}", 65), ("ENV A=${B:?}", 65), ("ENV A=${B:-{x}", 65),

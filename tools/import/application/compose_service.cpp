@@ -290,12 +290,14 @@ void ComposeService::read_variables()
     }
 }
 
-std::optional<std::string> ComposeService::variable(std::string_view name) const
+VariableValue ComposeService::variable(std::string_view name) const
 {
     auto const value = lookup_in_either(container().variables, file_variables)(name);
-    std::string const text = project.without_deferred(value.value_or(""), node);
-    if (!value || text != resolved(text) || is_secret_variable(std::string{name}, text))
+    if (!value)
         return std::nullopt;
+    std::string const text = project.without_deferred(*value, node);
+    if (text != resolved(text) || is_secret_variable(std::string{name}, text))
+        return VariableValue::unknown();
     return text;
 }
 

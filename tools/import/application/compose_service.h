@@ -26,7 +26,7 @@ public:
     // Has the command and variables of the service, in which the values of .env are deferred.
     ImageStage const& container() const { return stages.back(); }
     ImageLayout layout() const;
-    std::optional<std::string> variable(std::string_view name) const;  // Empty for a secret.
+    VariableValue variable(std::string_view name) const;  // Unknown for a secret.
     // The value of the first of these variables that is set, unless it is a secret.
     std::string setting(std::initializer_list<char const*> names, std::string fallback) const;
     Words host_names() const;                              // Its own name comes first.

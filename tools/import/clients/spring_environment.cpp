@@ -252,22 +252,24 @@ SpringEnvironment::SpringEnvironment(std::vector<SpringDocument> documents,
 
 VariableLookup SpringEnvironment::lookup()
 {
-    return [this](std::string_view name) -> std::optional<std::string> {
+    return [this](std::string_view name) -> VariableValue {
         std::string const key = canonical_spring_key(name);
         auto const found = properties_.find(key);
         bool const is_in_json =
             found != properties_.end() && found->second.origin.file == spring_json_origin;
         for (std::string const& variable :
              {std::string{name}, spring_variable_name(name), spring_variable_name(key)})
-            if (auto value = lookup_in(options_.variables)(variable); value && !is_in_json)
+            if (auto value = lookup_in(options_.variables)(variable);
+                value.is_defined() && !is_in_json)
                 return value;
         if (key.starts_with("random."))
             return random_value_;
         // Only a name in lower case with dashes finds other spellings.
         bool const is_relaxed = name == kafka::lower(name) && name.find('_') == std::string::npos;
-        if (found == properties_.end() || !(is_relaxed || spellings_.contains(name)) ||
-            is_secret_key(name))
+        if (found == properties_.end() || !(is_relaxed || spellings_.contains(name)))
             return std::nullopt;
+        if (is_secret_key(name))
+            return VariableValue::unknown();
         referenced_.insert(key);
         return found->second.value;
     };

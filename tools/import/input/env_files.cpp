@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -37,17 +39,22 @@ void add_referenced_names(std::span<InputFile const> files, std::set<std::string
                 names.insert(dotted_variable_name(name));
 }
 
-Note note_on_variable(Setting const& setting, bool referenced, bool effective, bool is_of_compose)
+enum class Definition : std::uint8_t { effective, overridden, unknown };
+
+Note note_on_variable(Setting const& setting, bool referenced, Definition state, bool is_of_compose)
 {
     static Pattern const kafka_setting(
         R"((?:spring\.)?kafka\.(?:cfg\.|producer\.|consumer\.)?(.*))");
     std::string const subject = printable_key(setting.key);
-    if (referenced && effective)
+    if (referenced && state == Definition::effective)
         return {setting.origin, Note::Kind::used, subject, "defines a variable"};
+    std::string const dotted = dotted_variable_name(setting.key);
+    if (referenced && state == Definition::unknown && dotted.starts_with("spring."))
+        return {setting.origin, doubts_all("pass it with --var"), subject,
+                "it overrides Spring's files, but depends on an unresolved variable"};
     if (referenced)
         return {setting.origin, Note::Kind::ignored, subject,
                 "overridden, or depends on an unresolved variable"};
-    std::string const dotted = dotted_variable_name(setting.key);
     auto const key = kafka_setting.match(dotted);
     bool const may_matter = (key && affects_scenario((*key)[1])) ||
                             dotted == "spring.application.json" ||
@@ -81,12 +88,97 @@ bool is_required_variable(std::string const& name, std::span<InputFile const> ot
     return false;
 }
 
+struct CollectedVariables {
+    // A variable that is unknown in one place is unknown, whatever its value in another.
+    void add_to(Variables& variables) const
+    {
+        for (auto const& [name, setting] : known)
+            variables.emplace(name, setting.value);
+        variables.unknown.insert(unknown.begin(), unknown.end());
+        std::erase_if(variables,
+                      [&](auto& entry) { return variables.unknown.contains(entry.first); });
+    }
+
+    std::map<std::string, Setting> known;
+    VariableNames unknown;
+};
+
+// Collects the referenced variables of env files, and refuses files that disagree.
+struct EnvFileCollector {
+    // The order of the files is not known, so a variable of one is unknown in the others.
+    CollectedVariables collect(std::span<InputFile const* const> files, Variables const& outer)
+    {
+        CollectedVariables result;
+        for (InputFile const* const file : files) {
+            VariableNames elsewhere;
+            for (InputFile const* const other : files)
+                if (other != file)
+                    for (Setting const& setting : options.env_files.at(other->name))
+                        elsewhere.insert(setting.key);
+            add_file(*file, outer, std::move(elsewhere), result);
+        }
+        std::erase_if(result.known,
+                      [&](auto& entry) { return result.unknown.contains(entry.first); });
+        return result;
+    }
+
+    void add_file(InputFile const& file, Variables const& outer, VariableNames elsewhere,
+                  CollectedVariables& result)
+    {
+        Settings const& settings = options.env_files.at(file.name);
+        // The Compose reader reports the settings in a service's env_file.
+        bool const of_service = is_service_env_file(file, others);
+        bool const is_of_compose = is_env_file_of_project(file, others);
+        auto const defined =
+            define_variables(settings, options.variables, outer, std::move(elsewhere));
+        for (Setting const& setting : settings) {
+            auto const last = defined.find(setting.key);
+            Definition state = Definition::overridden;
+            if (last == defined.end() && !options.variables.contains(setting.key))
+                state = Definition::unknown;
+            else if (last != defined.end() && last->second.origin == setting.origin)
+                state = Definition::effective;
+            bool const is_referenced = referenced.contains(dotted_variable_name(setting.key));
+            if (!of_service)
+                facts.notes.push_back(
+                    note_on_variable(setting, is_referenced, state, is_of_compose));
+            if (state == Definition::overridden || !is_referenced)
+                continue;
+            if (state == Definition::unknown) {
+                result.unknown.insert(setting.key);
+                continue;
+            }
+            if (of_service && !is_of_compose && setting.value.contains('$'))
+                computed_by_services.insert(setting.key);
+            Setting const& first = first_definitions.insert(*last).first->second;
+            if (first.value == last->second.value)
+                result.known.insert(*last);
+            else if (computed_by_services.contains(setting.key))
+                result.unknown.insert(setting.key);  // A service may extend the project's value.
+            else
+                refuse(setting.origin,
+                       fmt::format("{} has a different value at {}", printable_key(setting.key),
+                                   place_of(first.origin)),
+                       "choose one with --var");
+        }
+    }
+
+    std::span<InputFile const> others;
+    std::set<std::string> const& referenced;
+    ReadOptions const& options;
+    Facts& facts;
+    std::map<std::string, Setting> first_definitions{};
+    VariableNames computed_by_services{};
+};
+
 }  // namespace
 
-std::map<std::string, Setting> define_variables(Settings const& entries, Variables const& given)
+std::map<std::string, Setting> define_variables(Settings const& entries, Variables const& given,
+                                                Variables const& outer, VariableNames elsewhere)
 {
     Environment values;
-    EnvDefiner definer(lookup_in(given), values, DotenvReader::importer);
+    EnvDefiner definer(lookup_in(outer), values, DotenvReader::importer);
+    definer.unknown = std::move(elsewhere);
     std::map<std::string, Setting> defined;
     for (Setting const& entry : entries)
         if (!given.contains(entry.key) && definer.define(entry))
@@ -103,6 +195,11 @@ bool is_service_env_file(InputFile const& file, std::span<InputFile const> other
     return std::ranges::any_of(others, [&](InputFile const& other) {
         return other.text.find(name, other.text.find("env_file")) != std::string::npos;
     });
+}
+
+bool supplies_project_variables(InputFile const& file, std::span<InputFile const> others)
+{
+    return !is_service_env_file(file, others) || is_env_file_of_project(file, others);
 }
 
 void report_skipped_env_file(std::string const& path, std::span<InputFile const> env_files,
@@ -143,40 +240,23 @@ Variables read_env_files(std::span<InputFile const> env_files, std::span<InputFi
     std::set<std::string> referenced;
     add_referenced_names(env_files, referenced);
     add_referenced_names(others, referenced);
-    std::map<std::string, Setting> all;
-    std::map<std::string, Setting> of_services;
+    EnvFileCollector collector{others, referenced, options, facts};
+    std::vector<InputFile const*> project_files;
+    std::vector<InputFile const*> service_files;
     for (InputFile const& file : env_files) {
-        Settings const settings = parse_env_file(file.text, {file.name, 1});
-        options.env_files.emplace(file.name, settings);
-        // The Compose reader reports the settings in a service's env_file.
-        bool const of_service = is_service_env_file(file, others);
-        bool const is_of_compose = is_env_file_of_project(file, others);
-        auto const defined = define_variables(settings, options.variables);
-        for (Setting const& setting : settings) {
-            auto const last = defined.find(setting.key);
-            bool const effective = last != defined.end() && last->second.origin == setting.origin;
-            bool const is_referenced = referenced.contains(dotted_variable_name(setting.key));
-            if (!of_service)
-                facts.notes.push_back(
-                    note_on_variable(setting, is_referenced, effective, is_of_compose));
-            if (!effective || !is_referenced)
-                continue;
-            if (of_service && !is_of_compose)
-                of_services.insert(*last);
-            else
-                of_project.emplace(setting.key, last->second.value);
-            Setting const& first = all.insert(*last).first->second;
-            if (first.value != last->second.value)
-                refuse(setting.origin,
-                       fmt::format("{} has a different value at {}", printable_key(setting.key),
-                                   place_of(first.origin)),
-                       "choose one with --var");
-        }
+        options.env_files.emplace(file.name, parse_env_file(file.text, {file.name, 1}));
+        (supplies_project_variables(file, others) ? project_files : service_files).push_back(&file);
     }
-    for (auto const& [name, setting] : all)
-        options.variables.emplace(name, setting.value);
-    for (auto const& [name, setting] : of_services)
-        if (is_required_variable(name, others) && of_project.emplace(name, setting.value).second)
+    collector.collect(project_files, options.variables).add_to(of_project);
+    CollectedVariables const of_services = collector.collect(service_files, of_project);
+    options.variables = of_project;
+    of_services.add_to(options.variables);
+    for (std::string const& name : of_services.unknown)
+        if (is_required_variable(name, others) && !of_project.contains(name))
+            of_project.unknown.insert(name);
+    for (auto const& [name, setting] : of_services.known)
+        if (is_required_variable(name, others) && !of_project.unknown.contains(name) &&
+            of_project.emplace(name, setting.value).second)
             facts.notes.push_back(
                 {setting.origin, harmless("no other input defines this required variable"),
                  printable_key(name),

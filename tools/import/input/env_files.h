@@ -10,8 +10,14 @@
 namespace odradek::importer {
 
 // The last definition of each variable that is not `given`, expanded. One that cannot be expanded
-// stays undefined.
-std::map<std::string, Setting> define_variables(Settings const& entries, Variables const& given);
+// is left out. Values may refer to `outer`, which includes `given`, or else to earlier entries, or
+// else to the variables that are defined `elsewhere`, whose values are unknown.
+std::map<std::string, Setting> define_variables(Settings const& entries, Variables const& given,
+                                                Variables const& outer,
+                                                VariableNames elsewhere = {});
+
+// False if the file defines variables only for a service, and none for Compose itself.
+bool supplies_project_variables(InputFile const& file, std::span<InputFile const> others);
 
 // True if a Compose file among `others` names the file as an `env_file`.
 bool is_service_env_file(InputFile const& file, std::span<InputFile const> others);

@@ -104,7 +104,10 @@ EnvDefiner::EnvDefiner(VariableLookup outer, Environment& values, DotenvReader r
 std::optional<Expansion> EnvDefiner::define(Setting const& entry, std::set<std::string>* unset)
 {
     VariableLookup const lookup = [this](std::string_view name) {
-        return outer_(name).or_else([&] { return lookup_in_either(values_, values_)(name); });
+        if (VariableValue outer = outer_(name); outer.is_defined())
+            return outer;
+        return unknown.contains(name) ? VariableValue::unknown()
+                                      : lookup_in_either(values_, values_)(name);
     };
     Expansion value;
     if (entry.reason == inherited_variable) {
@@ -120,10 +123,13 @@ std::optional<Expansion> EnvDefiner::define(Setting const& entry, std::set<std::
     bytes_ += value.text.size();
     if (bytes_ > std::size_t{16} << 20U)
         refuse(entry.origin, "the variables expand to more than 16 MiB", "remove the unused ones");
-    if (reader_ == DotenvReader::importer && !value.unresolved.empty())
+    if (reader_ == DotenvReader::importer && !value.unresolved.empty()) {
         values_.erase(entry.key);
-    else
+        unknown.insert(entry.key);
+    } else {
         values_[entry.key] = value.text;
+        unknown.erase(entry.key);
+    }
     return value;
 }
 

@@ -28,7 +28,7 @@ Settings parse_env_file(std::string_view text, Origin const& start,
 enum class DotenvReader : std::uint8_t {
     compose,   // It follows interpolate().
     program,   // The value remains as written, because the program's own rules are unknown.
-    importer,  // The variable becomes undefined, which is an error only if it matters.
+    importer,  // The value becomes unknown, which is an error only if it matters.
 };
 
 // Defines variables in the order of their entries. A value may refer to `outer`, or else to the
@@ -39,6 +39,8 @@ public:
 
     // Returns the value, or nothing for a bare name that has none. `unset` is as in interpolate().
     std::optional<Expansion> define(Setting const& entry, std::set<std::string>* unset = nullptr);
+
+    VariableNames unknown;  // These are defined too, but are missing from `values`.
 
 private:
     VariableLookup outer_;

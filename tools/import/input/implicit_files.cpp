@@ -48,21 +48,31 @@ Words main_compose_files(std::span<InputFile const> inputs)
     return files;
 }
 
-// A variable of Compose itself, from --var or else from the project's env files.
+constexpr std::string_view unresolved_reason = "it depends on an unresolved variable";
+
+// A variable of Compose itself, from --var or else from the project's env files. If it cannot be
+// expanded, it is as written and has the `unresolved_reason`.
 std::optional<Setting> compose_variable(std::string const& name,
                                         std::span<InputFile const> env_files,
+                                        std::span<InputFile const> others,
                                         ReadOptions const& options)
 {
     if (auto const value = lookup_in(options.variables)(name))
         return Setting{{*value, Origin{"--var"}}, name};
     Settings entries;
     for (InputFile const& file : env_files)
-        entries.append_range(parse_env_file(file.text, {file.name, 1}));
+        if (Settings const own = parse_env_file(file.text, {file.name, 1});
+            supplies_project_variables(file, others) ||
+            std::ranges::contains(own, name, &Setting::key))
+            entries.append_range(own);
     auto const last = std::ranges::find_last(entries, name, &Setting::key);
     if (last.empty())
         return std::nullopt;
-    auto const defined = define_variables(entries, options.variables);
-    return defined.contains(name) ? defined.at(name) : last.front();
+    auto const defined = define_variables(entries, options.variables, options.variables);
+    if (defined.contains(name))
+        return defined.at(name);
+    last.front().reason = unresolved_reason;
+    return last.front();
 }
 
 // A bare NAME takes its value from Compose's environment, so it defines nothing in the file.
@@ -140,7 +150,7 @@ Words add_compose_files(std::vector<InputFile>& env_files, std::vector<InputFile
             blank_bare_names(env_files.emplace_back(std::move(*file)), others, facts);
     }
 
-    if (auto const listed = compose_variable("COMPOSE_FILE", env_files, options)) {
+    if (auto const listed = compose_variable("COMPOSE_FILE", env_files, others, options)) {
         for (std::string const& name : split_at_any(listed->value, ":"))
             if (!is_among_files(directory / name, given))
                 facts.notes.push_back(
@@ -151,7 +161,10 @@ Words add_compose_files(std::vector<InputFile>& env_files, std::vector<InputFile
             if (auto file = load_implicit_file(files.back(), options))
                 others.push_back(std::move(*file));
     }
-    auto const profiles = compose_variable("COMPOSE_PROFILES", env_files, options);
+    auto const profiles = compose_variable("COMPOSE_PROFILES", env_files, others, options);
+    if (profiles && options.profiles.empty() && profiles->reason == unresolved_reason)
+        facts.notes.push_back({profiles->origin, doubts_all("select the profiles with --profile"),
+                               profiles->key, profiles->reason});
     return profiles && options.profiles.empty() ? split_at_any(profiles->value, ", ")
                                                 : options.profiles;
 }

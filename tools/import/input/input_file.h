@@ -19,7 +19,10 @@ struct InputFile {
     std::string text;  // Valid UTF-8 with "\n" line ends, without terminal escape sequences.
 };
 
+using VariableNames = std::set<std::string, std::less<>>;
+
 struct Variables : std::map<std::string, std::string, std::less<>> {
+    VariableNames unknown{};  // These are defined too, but their values cannot be computed.
     // The names whose values a reader has taken, from this map or a copy of it.
     std::shared_ptr<std::set<std::string>> used{std::make_shared<std::set<std::string>>()};
 };

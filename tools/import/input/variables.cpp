@@ -113,9 +113,9 @@ public:
             std::size_t length =
                 std::min(text.find_first_of(has_quotes ? "$\\\"'" : "${<%"), text.size());
             if (length > 0) {
-                result.text += text.substr(0, length);
+                append_literal(text.substr(0, length));
             } else if (starts_with_escape(text, quote)) {
-                result.text += text[1];
+                append_literal(text.substr(1, 1));
                 length = 2;
             } else if (quote == 0 ? c == '"' || c == '\'' : c == quote) {
                 quote = quote == 0 ? c : '\0';
@@ -124,7 +124,7 @@ public:
                 substitute(*reference, depth);
                 length = reference->source.size();
             } else {
-                result.text += c;
+                append_literal(text.substr(0, 1));
             }
             text.remove_prefix(std::max<std::size_t>(length, 1));
         }
@@ -158,11 +158,28 @@ private:
             names.push_back(std::move(name));
     }
 
+    void append_literal(std::string_view text)
+    {
+        static Pattern const word_character(R"(\w)");
+        if (text.empty())
+            return;
+        result.text += text;
+        // The text, which may be a secret, must not become a part of the preceding name.
+        if (std::size_t const length = std::exchange(open_name_length_, 0);
+            length > 0 && word_character.starts(text))
+            result.escaped.insert(result.escaped.size() - length, "{") += '}';
+        for (char const c : text)
+            result.escaped.append(c == '$' ? 2 : 1, c);
+    }
+
     void leave_unresolved(VariableReference const& reference)
     {
         if (!is_exact()) {
             add_name(result.unresolved, reference.name);
             result.text += reference.source;
+            result.escaped += reference.source;
+            open_name_length_ =
+                reference.source.substr(1) == reference.name ? reference.name.size() : 0;
         } else if (reference.operation.empty()) {
             unset.insert(printable_key(reference.name));
         } else {
@@ -184,8 +201,13 @@ private:
             leave_unresolved(reference);
             return;
         }
-        std::optional<std::string> value = lookup_(reference.name);
+        VariableValue value = lookup_(reference.name);
         std::string_view const operation = reference.operation;
+        if (value.is_unknown && !operation.empty()) {
+            std::string const plain = fmt::format("${{{}}}", reference.name);
+            leave_unresolved({plain, reference.name, operation});
+            return;
+        }
         if (value && value->empty() && operation.starts_with(':'))
             value.reset();
         inserted_ += value ? value->size() : 0;
@@ -201,7 +223,7 @@ private:
         } else if (syntax_ == VariableSyntax::spring) {
             expand(*value, depth + 1);
         } else {
-            result.text += *value;
+            append_literal(*value);
         }
     }
 
@@ -210,6 +232,7 @@ private:
     Origin const* origin_;
     int references_{0};
     std::size_t inserted_{0};
+    std::size_t open_name_length_{0};  // Of NAME, if result.escaped ends with an unresolved $NAME.
 };
 
 // True if the value is usable despite its unresolved variables. Only the IDs and the number of
@@ -230,11 +253,14 @@ bool only_addresses_are_unresolved(std::string_view key, std::string_view value)
 
 VariableLookup lookup_in(Variables const& variables)
 {
-    return [&variables](std::string_view name) {
+    return [&variables](std::string_view name) -> VariableValue {
+        if (variables.unknown.contains(name))
+            return VariableValue::unknown();
         auto const found = variables.find(name);
-        if (found != variables.end())
-            variables.used->emplace(name);
-        return found == variables.end() ? std::nullopt : std::optional{found->second};
+        if (found == variables.end())
+            return std::nullopt;
+        variables.used->emplace(name);
+        return found->second;
     };
 }
 

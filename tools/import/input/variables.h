@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "tools/import/facts.h"
@@ -28,14 +29,36 @@ struct Expansion {
     std::string text{};
     std::vector<std::string> unresolved{};  // Printable names.
     std::vector<std::string> defaulted{};   // Printable names of variables whose default was used.
+    // `text` in the syntax of Compose, for a later expansion: a literal dollar sign is doubled.
+    std::string escaped{};
 };
 
-using VariableLookup = std::function<std::optional<std::string>(std::string_view name)>;
+// A variable without a value is unset, unless it `is_unknown`.
+struct VariableValue : std::optional<std::string> {
+    using optional::optional;
+    VariableValue(std::optional<std::string> value) : optional(std::move(value)) {}
+
+    // For a variable that is defined, but whose value cannot be computed or is secret. It selects
+    // no branch of an operator such as ":-".
+    static VariableValue unknown()
+    {
+        VariableValue value;
+        value.is_unknown = true;
+        return value;
+    }
+
+    bool is_defined() const { return has_value() || is_unknown; }
+
+    bool is_unknown{false};
+};
+
+using VariableLookup = std::function<VariableValue(std::string_view name)>;
 
 // A lookup that keeps a reference to `variables`.
 VariableLookup lookup_in(Variables const& variables);
 
-// Expands a text whose variables may be unknown. An unresolved reference remains as written. The
+// Expands a text whose variables may be unknown. An unresolved reference remains as written, except
+// that one to an unknown value loses its operator, so that no later reader takes the default. The
 // work is bounded: a cyclic or excessively nested reference stays unresolved.
 Expansion expand_variables(std::string_view text, VariableSyntax syntax,
                            VariableLookup const& lookup);

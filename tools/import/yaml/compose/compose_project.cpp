@@ -178,14 +178,10 @@ private:
     ExpansionBudget budget_;
 };
 
-// The final value in the syntax of a Compose file. An unresolved value stays as it is.
-std::string env_file_value(std::string const& written, Expansion const& expansion)
+// The value in the syntax of a Compose file, with its unresolved references.
+std::string env_file_value(Expansion const& expansion)
 {
-    if (!expansion.unresolved.empty())
-        return written;
-    std::string text;
-    for (char const c : expansion.text)
-        text.append(c == '$' ? 2 : 1, c);
+    std::string text = expansion.escaped;
     for (std::string const& name : expansion.defaulted)  // Its reader reports the assumption.
         text += name == hidden_key ? "" : "${" + name + "-}";
     return text;
@@ -197,12 +193,8 @@ void apply_env_files(YamlNode& service, ReadOptions const& options, ExpansionBud
     YamlNode environment{YamlNode::Kind::map, service.origin, "environment"};
     // A value can refer to the project's variables, or else to those of the service.
     auto const outer = [&](std::string_view name) {
-        std::optional<std::string> value = read.lookup(name);
-        YamlNode const& declared = service["environment"][name];
-        if (Expansion const other = read.peek(declared);
-            !value && declared.kind == YamlNode::Kind::scalar && other.unresolved.empty())
-            value = other.text;
-        return value;
+        VariableValue const value = read.lookup(name);
+        return value.is_defined() ? value : container_value(service["environment"][name], read);
     };
     Environment own;
     EnvDefiner definer(outer, own, DotenvReader::importer);
@@ -219,8 +211,7 @@ void apply_env_files(YamlNode& service, ReadOptions const& options, ExpansionBud
                 if (!value)
                     continue;
                 file.children.push_back(YamlNode{YamlNode::Kind::scalar, variable.origin,
-                                                 variable.key,
-                                                 env_file_value(variable.value, *value)});
+                                                 variable.key, env_file_value(*value)});
                 budget.charge(file.children.back(), item.origin);
             }
             assign_paths(file);
@@ -301,6 +292,16 @@ YamlNode load_compose_project(std::vector<YamlNode> documents, ReadOptions const
         apply_env_files(service, options, budget, read);
     assign_paths(project);
     return project;
+}
+
+VariableValue container_value(YamlNode const& variable, FieldReader const& read)
+{
+    if (variable.kind != YamlNode::Kind::scalar)
+        return std::nullopt;
+    Expansion const value = read.peek(variable);
+    if (value.unresolved.empty())
+        return value.text;
+    return variable.is_inherited ? read.lookup(variable.key) : VariableValue::unknown();
 }
 
 bool refers_to_input(Origin const& origin, std::string const& path, std::string const& name)

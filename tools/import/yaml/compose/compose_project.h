@@ -11,6 +11,9 @@ namespace odradek::importer {
 YamlNode load_compose_project(std::vector<YamlNode> documents, ReadOptions const& options,
                               FieldReader const& read);
 
+// The value of an entry of a service's `environment`. It does not report the entry.
+VariableValue container_value(YamlNode const& variable, FieldReader const& read);
+
 // True if `path`, written at `origin`, refers to the input file `name`. No file is accessed.
 bool refers_to_input(Origin const& origin, std::string const& path, std::string const& name);
 

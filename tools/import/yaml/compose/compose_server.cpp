@@ -80,11 +80,13 @@ bool only_starts_kafka(std::string_view script)
 // The arguments `--override KEY=VALUE` of kafka-server-start.
 void append_override_arguments(YamlNode const& service, Settings& settings, FieldReader const& read)
 {
-    VariableLookup const environment = [&](std::string_view name) -> std::optional<std::string> {
+    VariableLookup const environment = [&](std::string_view name) {
         YamlNode const& variable = service["environment"][name];
-        Expansion const value = read.peek(variable);
         read.use(variable);
-        return variable && value.unresolved.empty() ? std::optional{value.text} : std::nullopt;
+        // The reference may be one that Compose itself expands.
+        if (!read.is_resolved() && read.lookup(name).is_unknown)
+            return VariableValue::unknown();
+        return container_value(variable, read);
     };
     Origin const& origin = service["command"].otherwise(service["entrypoint"]).origin;
     for (auto const& words : split_script(service_command(service, read))) {
