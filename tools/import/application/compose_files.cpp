@@ -6,7 +6,8 @@
 
 #include "model/base/config/values.h"
 #include "tools/import/application/container_files.h"
-#include "tools/import/application/interpolation.h"
+#include "tools/import/application/deferred_variables.h"
+#include "tools/import/application/secret_variables.h"
 #include "tools/import/input/implicit_files.h"
 #include "tools/import/input/input_error.h"
 #include "tools/import/yaml/compose/compose_project.h"

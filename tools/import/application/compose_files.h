@@ -4,8 +4,8 @@
 
 #include <filesystem>
 
-#include "tools/import/application/dotenv.h"
 #include "tools/import/facts.h"
+#include "tools/import/input/env_reader.h"
 #include "tools/import/yaml/yaml_node.h"
 
 namespace odradek::importer {
@@ -31,7 +31,7 @@ public:
     ComposeFiles(ComposeOptions const& options, Facts& facts);
 
     ComposeScope const& scope(YamlNode const& node) const;
-    // Expands a value. The variables of the project are deferred (see interpolation.h).
+    // Expands a value. The variables of the project are deferred (see deferred_variables.h).
     std::string deferred_text(YamlNode const& value, std::set<std::string>* unset = nullptr) const;
     // Expands a name, path or number. Only secrets are deferred.
     std::string text(YamlNode const& value) const;

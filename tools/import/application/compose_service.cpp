@@ -6,7 +6,9 @@
 #include <fmt/format.h>
 
 #include "model/base/config/values.h"
-#include "tools/import/application/interpolation.h"
+#include "tools/import/application/deferred_variables.h"
+#include "tools/import/application/secret_variables.h"
+#include "tools/import/application/word_splitting.h"
 #include "tools/import/input/input_error.h"
 #include "tools/import/input/pattern.h"
 #include "tools/import/input/secrets.h"

@@ -10,8 +10,8 @@
 #include "tools/cli/host/whole_file.h"
 #include "tools/import/application/compose_service.h"
 #include "tools/import/application/container_files.h"
+#include "tools/import/application/deferred_variables.h"
 #include "tools/import/application/host_command.h"
-#include "tools/import/application/interpolation.h"
 #include "tools/import/input/input_error.h"
 #include "tools/import/input/pattern.h"
 

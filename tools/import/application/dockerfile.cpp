@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/base/config/values.h"
-#include "tools/import/application/interpolation.h"
+#include "tools/import/application/word_splitting.h"
 #include "tools/import/input/input_error.h"
 #include "tools/import/input/pattern.h"
 #include "tools/import/input/secrets.h"

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "tools/import/application/container_files.h"
-#include "tools/import/application/dotenv.h"
 #include "tools/import/facts.h"
+#include "tools/import/input/env_reader.h"
 
 namespace odradek::importer {
 

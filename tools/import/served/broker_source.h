@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-#include "tools/import/application/dotenv.h"
+#include "tools/import/input/env_reader.h"
 #include "tools/import/yaml/kafka_image.h"
 
 namespace odradek::importer {

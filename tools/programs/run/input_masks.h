@@ -13,7 +13,7 @@
 #include "model/scenario/scenario.h"
 #include "model/serving/application/flows/line_pattern.h"
 #include "model/serving/streams/http_response.h"
-#include "tools/import/application/dotenv.h"
+#include "tools/import/input/env_reader.h"
 
 namespace odradek::cli {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "tools/import/application/dotenv.h"
+#include "tools/import/input/env_reader.h"
 
 namespace odradek::cli {
 

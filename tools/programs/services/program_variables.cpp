@@ -8,7 +8,7 @@
 
 #include "model/scenario/reader.h"
 #include "tools/cli/host/user_error.h"
-#include "tools/import/application/interpolation.h"
+#include "tools/import/application/deferred_variables.h"
 #include "tools/import/input/pattern.h"
 #include "tools/programs/run/request_variables.h"
 #include "tools/serve/security/env_secrets.h"

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "model/scenario/scenario.h"
-#include "tools/import/application/dotenv.h"
+#include "tools/import/application/secret_variables.h"
 #include "tools/programs/program_run.h"
 
 namespace odradek::cli {

@@ -7,6 +7,7 @@
 
 #include "model/base/text/encodings.h"
 #include "tools/import/application/curl_body.h"
+#include "tools/import/application/secret_variables.h"
 #include "tools/import/input/secrets.h"
 #include "tools/programs/run/request_variables.h"
 #include "tools/serve/security/env_secrets.h"

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "tools/import/application/curl_request.h"
-#include "tools/import/application/dotenv.h"
+#include "tools/import/input/env_reader.h"
 
 namespace odradek::cli {
 

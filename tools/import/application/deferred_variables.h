@@ -1,19 +1,13 @@
-// Splits words by the rules of Compose and of Dockerfiles, and defers the variables of a project's
-// .env until a test runs.
+// Defers the variables of a project's .env until a test runs.
 #pragma once
 
-#include "tools/cli/host/shell_words.h"
+#include <string>
+#include <string_view>
+
 #include "tools/import/facts.h"
 #include "tools/import/input/variables.h"
 
 namespace odradek::importer {
-
-// Splits the string form of `command`. Compose ends it at the first shell operator, which sets
-// `needs_shell`.
-cli::CommandLine split_compose_command(std::string_view text, Origin const& origin);
-
-// Splits at white space outside quotes and ${...}, and changes nothing else.
-Words split_dockerfile_words(std::string_view text);
 
 // Stands for a value of the project's .env, which the scenario must not contain.
 std::string deferred_variable(std::string_view name);

@@ -1,4 +1,4 @@
-#include "tools/import/application/dotenv.h"
+#include "tools/import/application/secret_variables.h"
 
 #include "model/base/config/values.h"
 #include "tools/import/input/pattern.h"
