@@ -50,8 +50,8 @@ class Configurations:
             scenario["workloads"]["billing"].pop("commit")
             done = subprocess.run([launcher.program, "validate", "-"], input=json.dumps(scenario),
                                   text=True, capture_output=True)
-            if (done.returncode == 0 and "not start" not in done.stderr) != real:
-                differences.append(f"{name} {config}: librdkafka starts: {real}\n{done.stderr}")
+            if (done.returncode == 0 and "not start" not in done.stdout) != real:
+                differences.append(f"{name} {config}: librdkafka starts: {real}\n{done.stdout}")
         assert not differences, "\n".join([f"{len(differences)} differences", *differences])
         return f"librdkafka starts with {sum(starts)} of {self.count} configurations"
 
