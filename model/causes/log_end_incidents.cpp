@@ -113,7 +113,13 @@ Cause LogIncidents::durability_cause(TopicPartition id, std::string const& name)
         {"__share_group_state", "share-state-"},
         {"__remote_log_metadata", "remote-metadata-"}};
     auto const prefix = prefixes.find(names_.topic(id.topic));
-    return named_cause(prefix != prefixes.end() ? prefix->second + name : name);
+    Cause cause = named_cause(prefix != prefixes.end() ? prefix->second + name : name);
+    // Before KIP-966, the ISR shrinks to one replica whatever its minimum. That replica is elected
+    // again after a power loss, and the others truncate the records that it has lost.
+    if (name == "min-insync-replicas-1" && !partitions_.at(id).state.elr_enabled)
+        cause.summary +=
+            " Without eligible leader replicas, a power loss can also require flush.messages=1.";
+    return cause;
 }
 
 std::optional<Cause> LogIncidents::unsafe_setting(TopicPartition id)

@@ -129,6 +129,24 @@ class Settings(unittest.TestCase):
                 with self.subTest(kafka=kafka, mode=mode, name=name):
                     self.assert_setting(given, name)
 
+    def test_the_printed_remedy_for_a_minimum_isr_of_1_prevents_the_loss(self):
+        timeline = [step(12, "isolate", "broker:2", 30), step(37, "power-loss", "broker:1", 2)]
+        for kafka, mode in (("4.4", "kraft"), ("3.9", "kraft"), ("3.9", "zookeeper")):
+            given = scenario(timeline, topic={"min.insync.replicas": 1})
+            given["run"]["kafka"] = kafka
+            given["cluster"]["controllers"] = {"mode": mode}
+            given["topics"]["t"]["assignment"]["0"] = [1, 2]
+            del given["workloads"]["g"]
+            config = given["topics"]["t"]["config"]
+            with self.subTest(kafka=kafka, mode=mode):
+                (summary,) = {each["cause"]["summary"] for each in run(given)["violations"]}
+                self.assertIn("Set min.insync.replicas to 2.", summary)
+                config["min.insync.replicas"] = 2
+                if "flush.messages=1" in summary:
+                    self.assertEqual(causes(run(given)), {("design", "data-lost-on-disk")})
+                    config["flush.messages"] = 1
+                self.assertEqual(causes(run(given)), set())
+
     def test_read_uncommitted_after_a_pipeline(self):
         given = scenario([], config=EARLIEST, topics=["u"])
         given["topics"]["u"] = {"replicationFactor": 3}
