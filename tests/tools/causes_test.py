@@ -64,6 +64,10 @@ class Causes(Case):
             "workloads/g": {"type": "transform", "group": "g", "topics": ["t"], "to": "u"}})
         self.assertEqual(self.names(*pipeline), {"member-blocked-on-deleted-topic"})
 
+    def test_a_late_commit_is_not_described_as_needing_a_new_coordinator(self):
+        text = " ".join(self.exits(0, "causes", "commits-in-order").stdout.split())
+        self.assertIn("evidence: a rerun with the fix; or, if the coordinator has changed", text)
+
     def test_a_violation_without_evidence_gets_no_cause(self):
         too_large = scenario({"workloads/p/value": {
             "size": {"dist": "uniform", "min": "500KiB", "max": "3MiB"}}})

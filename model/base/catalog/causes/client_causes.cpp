@@ -172,7 +172,8 @@ constexpr CauseRow client_cause_rows[] = {
      .title = "an old offset commit overwrites a newer one",
      .summary = "An offset commit that the consumer had given up on is applied after a later one.",
      .pattern =
-         "a new coordinator applies an older commit of a member whose position has only advanced",
+         "a rerun with the fix; or, if the coordinator has changed, an older commit of a member "
+         "whose position has only advanced",
      .also_breaks = broken_by_stale_offset},
     {.name = "former-member-commits",
      .title = "a former member commits an old offset",
