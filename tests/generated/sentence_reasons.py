@@ -272,8 +272,11 @@ FORMS: dict[str, Callable[..., Spans]] = {
     "the empty group waited for more members to join": unstable,
     "a rebalance waited for {C} to finish a poll": lambda c, name: unstable(c) & busy(c, name),
     "{C} processed (?:earlier polls|the poll that had the record)": busy,
-    "(?:connecting to|no response from) {B}, which was {STATE}": in_state,
-    "(?:connecting to|no response from) {B}, which was unreachable": lambda c, name: union(
+    r"(?:connecting to|\S+ got no response from) {B}, which was {STATE}": in_state,
+    "{C} got no response from {B}, which was unreachable": lambda c, client, name: c.trace.cut(
+        client, name
+    ),
+    "connecting to {B}, which was unreachable": lambda c, name: union(
         c.trace.cut(client, name) for client in c.trace.members(c.workload)
     ),
     "no consumer was running": lambda c: (
@@ -300,7 +303,7 @@ CLIENT_STATE = "a client's queues, timers and cached metadata are not in the tra
 ROUTINE = "the trace omits routine requests"
 UNDECIDABLE = {
     "the followers had not fetched it yet|{B} was still handling a request": ROUTINE,
-    "no response from {B}(?: before TCP's next retransmission)?": ROUTINE,
+    "{C} got no response from {B}(?: before TCP's next retransmission)?": ROUTINE,
     "the brokers flushed their logs to disk before responding": ROUTINE,
     "the batch waited to be sent|backoff before a retry": CLIENT_STATE,
     "backoff before a transaction request was retried, as after CONCURRENT_TRANSACTIONS": (

@@ -144,6 +144,13 @@ class Outcomes(unittest.TestCase):
         self.assertGreater(worst["groups"][0]["longestDelayNs"], 30_000 * MS)
         text = " ".join(call("sweep", case, "--seeds", "1..5", code=0).stdout.split())
         self.assertRegex(text, rf"group billing: .* at worst [\d.]+ s \(seed {worst['seed']}\)")
+        self.assertIn("the longest delay after the acknowledgement", text)
+
+    def test_a_wait_for_a_response_names_its_client(self):
+        case = scenario([step("20s", "isolate", "leader:orders-0", "25s")],
+                        shop={"config": {"request.timeout.ms": 5000}})
+        text = " ".join(call("run", case, "-v", code=0).stdout.split())
+        self.assertRegex(text, r"billing\[0\] got no response from [^(]+\(request.timeout.ms=30000")
 
 
 class Assumptions(unittest.TestCase):

@@ -180,7 +180,8 @@ Reason Inspector::response_wait(Connections const& from, NodeId broker) const
         (from.network.in_flight(broker) == 0 && !from.network.checking(broker)))
         return {WaitKind::request, "a round trip to " + cluster_.name(broker) + " was in progress"};
     return {WaitKind::request,
-            fmt::format("no response from {}{}", cluster_.name(broker),
+            fmt::format("{} got no response from {}{}", cluster_.name(from.client),
+                        cluster_.name(broker),
                         stage == Stage::retransmission ? " before TCP's next retransmission" : ""),
             response_timeout(from.config, from.network.checking(broker))};
 }
@@ -199,8 +200,7 @@ Reason Inspector::abandoned_peer_wait(Connections const& from, NodeId broker) co
             WaitKind::network,
             "connecting to " + peer,
             {"socket.connection.setup.timeout.ms", from.config.socket_connection_setup_timeout}};
-    return {WaitKind::request,
-            "no response from " + peer,
+    return {WaitKind::request, cluster_.name(from.client) + " got no response from " + peer,
             response_timeout(from.config, from.network.checking(broker))};
 }
 

@@ -304,8 +304,8 @@ void add_group_delay_rows(ScreenSection& section, Report const& report, std::siz
         std::ranges::sort(delays);
         if (delays.size() > 1 && worst >= kafka::notable_delay)
             rows.emplace(worst,
-                         fmt::format("group {}: the longest delay is typically {}, and at "
-                                     "worst {} (seed {})",
+                         fmt::format("group {}: the longest delay after the acknowledgement is "
+                                     "typically {}, and at worst {} (seed {})",
                                      group, rounded_duration(delays[delays.size() / 2].first.ns),
                                      rounded_duration(worst.ns), seed));
     }
