@@ -139,6 +139,22 @@ class Summary(Case):
             self.assertIn(unwrapped(first[name]), text)
         self.assertRegex(text, r"\d+ more notices not shown.* \d+ more rows not shown")
 
+    def test_a_latency_above_its_bound_names_the_slowest_workload(self) -> None:
+        producer: dict = {"type": "producer", "topic": "t", "rate": "1/s"}
+        workloads = {f"p{n}": producer for n in range(30)}
+        workloads["slow"] = producer | {"config": {"linger.ms": 9000}}
+
+        def summary(bound: dict) -> str:
+            expect = {"metrics": [{"metric": "produce.ack.latency"} | bound]}
+            return self.summary(1, *scenario({"workloads": workloads, "expect": expect}))
+
+        for statistic in "max", "p999":
+            text = summary({statistic: {"max": "8s"}})
+            self.assertIn("slowest workload: slow; add -v", text)
+            self.assertRegex(text, r"p99 latency +max\n  slow ")
+        self.assertNotIn("slowest workload", summary({"max": {"min": "60s"}}))
+        self.assertNotIn("workload: slow", summary({"workload": "p0", "max": {"max": "1us"}}))
+
     def test_harmless_findings_do_not_displace_the_delay_behind_a_backlog(self) -> None:
         for seed in range(8):
             draw = random.Random(seed)

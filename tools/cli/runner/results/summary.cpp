@@ -452,6 +452,10 @@ ScreenSection cause_section(Report const& report, bool in_detail, Paint const& p
         for (kafka::Finding const& entry : run->result.findings)
             if (entry.is_unmet()) {
                 add_unmet(prefix + entry.name + unmet_text(entry) + ": " + entry.what);
+                if (std::string const name = slowest_workload(report, *run, entry); !name.empty())
+                    section.entries.back().text +=
+                        screen_lines(4, "slowest workload: " + name +
+                                            (run->result.delays ? "; add -v for its waits" : ""));
                 if (auto const* const found = entry.attribution.get())
                     for (kafka::explain::Cause const& cause : found->causes())
                         section.entries.back().text +=

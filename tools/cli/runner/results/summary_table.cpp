@@ -61,6 +61,12 @@ std::vector<ScreenEntry> workload_rows(Report const& report)
     TextRows rows{
         {"workload", "sent", "acked", "failed", "unknown", "consumed", "p99 latency", "max"}};
     std::erase_if(workloads, [](auto const& entry) { return !entry.producer && !entry.consumer; });
+    if (report.runs.size() == 1)
+        for (kafka::Finding const& finding : report.runs.front().result.findings)
+            if (std::string const slowest = slowest_workload(report, report.runs.front(), finding);
+                !slowest.empty())
+                std::ranges::stable_partition(
+                    workloads, [&](WorkloadSum const& entry) { return entry.name == slowest; });
     std::ranges::stable_partition(workloads, is_harmed);
     for (WorkloadSum const& workload : workloads) {
         ClientSum const& sum = workload.of;
@@ -331,6 +337,35 @@ std::string short_variant_name(Variant const& variant)
     while ((static_cast<unsigned char>(name[begin]) & 0xC0U) == 0x80U)
         ++begin;
     return fmt::format("#{} ...{}", variant.number, name.substr(begin));
+}
+
+std::string slowest_workload(Report const& report, RunRecord const& run,
+                             kafka::Finding const& finding)
+{
+    if (finding.source != kafka::Finding::Source::bound || !finding.is_unmet() || !finding.bound ||
+        !finding.measured)
+        return {};
+    kafka::MetricBound const& bound =
+        report.sweep->variants[run.variant].scenario->expect.metrics.at(*finding.bound);
+    std::optional<kafka::Quantity> const& limit = bound.bounds.at(finding.limit).max;
+    bool const is_write = bound.metric == "produce.ack.latency";
+    if ((!is_write && bound.metric != "consume.latency") || !limit ||
+        finding.measured->value <= limit->value)
+        return {};
+    // A client's maximum is that of the whole run, which a narrower bound may not have measured.
+    bool const covers_all = bound.workload.empty() && bound.labels.empty() && !bound.window;
+    std::string name;
+    std::int64_t longest_us = 0;
+    for (kafka::ClientResult const& client : run.result.clients) {
+        std::int64_t const us = is_write         ? client.latency_max_us
+                                : client.reading ? client.reading->latency_max_us
+                                                 : 0;
+        if (us > longest_us && (covers_all || us * 1000 == finding.measured->value)) {
+            name = client.workload;
+            longest_us = us;
+        }
+    }
+    return name;
 }
 
 std::string final_lag_text(kafka::GroupResult const& group, kafka::RunResult const& result)

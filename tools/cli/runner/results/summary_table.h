@@ -10,6 +10,11 @@ namespace odradek::cli {
 
 ScreenSection summary_table(Report const& report);
 
+// The workload with the longest latency, if the finding is a latency above its bound. Otherwise, or
+// if that workload is not known, the result is empty.
+std::string slowest_workload(Report const& report, RunRecord const& run,
+                             kafka::Finding const& finding);
+
 // Explains a lag that remains although nothing is left to read. Empty unless transactions are used,
 // the lag is nonzero and steady at the end, and the group has processed every acknowledged record.
 std::string final_lag_text(kafka::GroupResult const& group, kafka::RunResult const& result);
