@@ -369,6 +369,14 @@ class Forms(SweepCase):
         annotations = re.findall(r"^::error file=lossy\.json,title=lossy%2C seed (\d+)::",
                                  done.stderr, re.MULTILINE)
         self.assertEqual(set(annotations), seeds)
+        self.assertIn("<details open><summary>Failures", texts["markdown"])
+
+    def test_the_markdown_of_a_passing_sweep_announces_no_failures(self):
+        allow = json.dumps([{"cause": "unclean-election", "because": "accepted risk"}])
+        text = self.exits(0, "sweep", "first-failure", "--seeds", "2", "--format", "markdown",
+                          "--set", f'/expect={{"allow": {allow}}}').stdout
+        self.assertIn("<details><summary>Notices</summary>", text)
+        self.assertNotIn("Failures", text)
 
     # Of elements, what the schema of Jenkins' xUnit plugin knows.
     ATTRIBUTES = {

@@ -334,11 +334,13 @@ std::string campaign_markdown(CampaignResult const& result)
              : failures_and_notices(result, step_summary_height, Paint{})) +
         accepted_lines(result) + findings(result, Paint{});
     std::string const fence = longer_than_any_in(more, 3);
+    char const* const opening = campaign.has_programs() ? "<details open><summary>Details"
+                                : result.code == ExitCode::held
+                                    ? "<details><summary>Notices"
+                                    : "<details open><summary>Failures and how to reproduce them";
     if (!more.empty())
         text +=
-            fmt::format("\n<details open><summary>{}</summary>\n\n{}\n{}{}\n\n</details>\n",
-                        campaign.has_programs() ? "Details" : "Failures and how to reproduce them",
-                        fence, more, fence);
+            fmt::format("\n{}</summary>\n\n{}\n{}{}\n\n</details>\n", opening, fence, more, fence);
     return text;
 }
 
