@@ -45,6 +45,17 @@ void require_open_consumer(kafka::Reader const& reader, std::string_view method)
         throw public_error(kafka::illegal_state("the client has been closed"), method);
 }
 
+// Whether the scenario's own timeline has yet to make a call of this client.
+bool has_later_call(kafka::Scenario const& scenario, std::string const& client, sim::Instant now)
+{
+    return std::ranges::any_of(scenario.timeline, [&](kafka::Step const& step) {
+        auto const* const at = std::get_if<kafka::At>(&step.trigger);
+        return step.action.verb == kafka::Verb::call && at != nullptr &&
+               sim::Instant{} + at->at >= now &&
+               std::ranges::contains(step.action.target.terms, client, &kafka::SelectorTerm::name);
+    });
+}
+
 }  // namespace
 
 ClientCalls::ClientCalls(ClientCalls const& other, LibraryAccess::State& simulation)
@@ -81,6 +92,12 @@ ClientHandle ClientCalls::client(Role role, std::string const& name,
             call, name, call));
     if (!config)
         return handle(name);
+    if (has_later_call(*simulation_->steps().original(), name, simulation_->cluster().now()))
+        throw SimulationError(fmt::format(
+            "{}: the scenario already has the scripted calls of {}, as a saved run does; call the "
+            "test function on the original scenario with the original seed, or finish() this one "
+            "without making the calls again",
+            call, name));
     if (simulation_->steps().read_client(call, name, json.dump()).is != known->is)
         throw SimulationError(fmt::format("{}: {} exists with another configuration; choose "
                                           "another name, or omit the configuration",

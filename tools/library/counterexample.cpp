@@ -123,8 +123,18 @@ void Counterexample::save(std::string const& path) const { write_scenario_file(p
 
 std::string Counterexample::text() const
 {
-    return fmt::format("seed {} does not pass. The smallest scenario found:\n{}{}", original.seed,
-                       scenario, shrunk.text());
+    // The run's heading is replaced, because a test framework's summary has only the first line.
+    std::string findings = shrunk.text();
+    findings.erase(0, findings.find_first_not_of(' ', findings.find('\n') + 1));
+    std::string text = fmt::format(
+        "{}: {}  original seed: {}, for the scenario {}\n",
+        shrunk.verdict == Verdict::violated ? "VIOLATED" : "inconclusive",
+        findings.empty() ? "the run does not pass\n" : findings, original.seed, original.scenario);
+    if (shrunk.digest != original.digest)
+        text += fmt::format("  shrunk seed: {}, for the scenario that save() writes; the lines "
+                            "above describe that run\n",
+                            shrunk.seed);
+    return text;
 }
 
 std::optional<Counterexample> find_counterexample(Scenario const& scenario, Seeds seeds,

@@ -239,7 +239,8 @@ Findings Notices::all()
         notices_.push_back(Finding::doubt(
             property_missing_notice, name,
             fmt::format("the property {:?} is written in code, so this file alone cannot check it; "
-                        "open the file in a Simulation, and add the property",
+                        "add it to a Simulation of the file if it reads only the view, or else "
+                        "rerun its test with the original scenario and seed",
                         name)));
     notice_lowered_replication();
     notice_protocol();

@@ -113,7 +113,7 @@ struct Counterexample {
     std::string scenario;  // The JSON for `shrunk`, with its seed and steps.
 
     void save(std::string const& path) const;
-    std::string text() const;  // The failure and the scenario, for the message of a test.
+    std::string text() const;  // The failure and its seeds, for the message of a test.
 };
 
 // It states properties, can apply steps, and returns the simulation's finish().
