@@ -72,7 +72,8 @@ Simulation::State::State(State const& other)
       calls_(std::make_shared<ClientCalls>(*other.calls_, *this)),
       lead_(other.lead_),
       result_(other.result_),
-      run_(other.run_)
+      run_(other.run_),
+      observed_(other.observed_)
 {
     listen();
 }
@@ -120,13 +121,28 @@ std::string Simulation::State::unreported() const
 
 void Simulation::State::listen()
 {
-    if (mode_ == Mode::debug)
+    if (mode_ == Mode::debug) {
+        cluster_.listen_to_facts([this](kafka::check::Fact const& fact) {
+            if (std::exchange(observed_.event, fact.event) != fact.event)
+                observed_.observations.clear();
+            observed_.observations.push_back(fact.is);
+            for (kafka::Observation const& event : observed_.derived.derive(fact.time, fact.is))
+                observed_.observations.push_back(event);
+        });
         return;
+    }
     changes_.expect_observations();
     cluster_.listen_to_facts([this](kafka::check::Fact const& fact) {
         history_.observe(fact);
         changes_.observe(fact.is);
     });
+}
+
+std::span<kafka::Observation const> Simulation::State::last_observations() const
+{
+    if (observed_.event != cluster_.last().event.seq)
+        return {};
+    return observed_.observations;
 }
 
 void Simulation::State::require_copyable() const

@@ -6,9 +6,11 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
+#include "model/cluster/steps/derived_events.h"
 #include "sim/storage/storage.h"
 #include "tools/library/applied_steps.h"
 #include "tools/library/change_detector.h"
@@ -68,6 +70,9 @@ public:
     PropertySet const& properties() const { return properties_; }
     bool is_finished() const { return run_.has_value(); }
     kafka::RunResult const& result() const { return result_; }  // Requires finish().
+    // The last event's observations, with the events that are derived from them. Only in the
+    // debugger's mode.
+    std::span<kafka::Observation const> last_observations() const;
 
 private:
     void listen();
@@ -94,6 +99,13 @@ private:
     sim::Duration lead_{};
     kafka::RunResult result_;
     std::optional<Run> run_;
+
+    struct LastObserved {
+        kafka::DerivedEvents derived;
+        std::uint64_t event{0};
+        std::vector<kafka::Observation> observations;
+    };
+    LastObserved observed_;
 };
 
 }  // namespace odradek

@@ -20,7 +20,7 @@ static kafka::Diagnostic diagnostic_of_error(UserError const& error)
     return diagnostic;
 }
 
-void report(UserError const& error, bool json)
+void report(UserError const& error, bool json, char const* usage_hint)
 {
     if (json) {
         std::fputs(errors_json({diagnostic_of_error(error)}, error.code).c_str(), stdout);
@@ -34,7 +34,7 @@ void report(UserError const& error, bool json)
     if (!error.suggestion.empty())
         line += "; " + sim::one_line(error.suggestion);
     if (error.code == ExitCode::usage)
-        line += "\nRun `odradek help` to list the commands, or `odradek help COMMAND` for options.";
+        line += std::string{"\n"} + usage_hint;
     std::fputs((line + "\n").c_str(), stderr);  // Unlike fmt::print, it never throws.
 }
 

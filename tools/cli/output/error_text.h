@@ -12,7 +12,11 @@ namespace odradek::cli {
 inline constexpr char const* bug_hint =
     "this is a bug in odradek; please report it and include the command line";
 
-void report(UserError const& error, bool json);
+inline constexpr char const* help_hint =
+    "Run `odradek help` to list the commands, or `odradek help COMMAND` for options.";
+
+// In text, `usage_hint` follows a usage error.
+void report(UserError const& error, bool json, char const* usage_hint = help_hint);
 
 // For a server, whose caller reads only the first line: one line of JSON, and text on stderr.
 void report_on_one_line(UserError const& error);

@@ -3,8 +3,8 @@
 #include <cerrno>
 #include <cstdio>
 #include <iostream>
-#include <sstream>
 #include <optional>
+#include <sstream>
 #include <string>
 #include <thread>
 
@@ -18,6 +18,7 @@
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
+#include "tools/cli/output/error_text.h"
 #include "tools/cli/output/typed_line.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/options/verb.h"
@@ -74,8 +75,10 @@ ExitCode follow(DebugSession& session, std::istream& script, std::string const& 
         try {
             fmt::print("{}", session.perform(line));
         } catch (UserError const& error) {
-            throw UserError{error.code, fmt::format("{}:{}", name, number), error.message,
-                            error.suggestion};
+            report(
+                {error.code, fmt::format("{}:{}", name, number), error.message, error.suggestion},
+                false, "The debugger's command `help` lists its commands.");
+            return error.code;
         }
         if (interrupted_flag())
             return ExitCode::interrupted;

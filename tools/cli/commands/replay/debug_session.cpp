@@ -165,7 +165,7 @@ std::string DebugSession::help(std::string const& /*rest*/)
     return text;
 }
 
-std::string DebugSession::what_happened()
+std::string DebugSession::what_happened(kafka::Condition const* condition)
 {
     kafka::Cluster& cluster = cursor_->cluster();
     if (cursor_->over()) {
@@ -189,7 +189,9 @@ std::string DebugSession::what_happened()
     if (text.empty())
         text = fmt::format("{:>14}  internal event; `step` advances to the next decision  #{}\n",
                            sim::to_string(cluster.last().event.time), cursor_->last_event());
-    return told.empty() ? text + named_events_text(cluster, notes_at_most) : text;
+    if (told.empty() || condition != nullptr)
+        text += named_events_text(cursor_->simulation(), notes_at_most, condition);
+    return text;
 }
 
 void DebugSession::go_on(std::function<bool()> const& enough)
@@ -292,7 +294,7 @@ std::string DebugSession::run(std::string const& rest)
     go_on([&] { return cursor_->cluster().seen(number) != 0; });
     return (cursor_->cluster().seen(number) != 0 ? "stopped, condition reached: "
                                                  : "condition not reached: ") +
-           rest + "\n" + what_happened();
+           rest + "\n" + what_happened(conditions_.back().get());
 }
 
 std::string DebugSession::back_to(std::string const& wanted)
@@ -314,15 +316,15 @@ std::string DebugSession::back_to(std::string const& wanted)
             return std::exchange(before, cluster.seen(number)) != cluster.seen(number);
         };
     };
-    std::uint64_t const place = std::ranges::contains(names_so_far(cursor_->cluster()), wanted)
-                                    ? cursor_->last_position_where(test_of_name)
-                                    : cursor_->last_position_where(test_of_condition);
+    bool const is_name = std::ranges::contains(names_so_far(cursor_->cluster()), wanted);
+    std::uint64_t const place = is_name ? cursor_->last_position_where(test_of_name)
+                                        : cursor_->last_position_where(test_of_condition);
     if (interrupted_flag())
         return {};
     if (place == 0)
         return fmt::format("not found before this event: {}\n", wanted);
     cursor_->go_to(place);
-    return what_happened();
+    return what_happened(is_name ? nullptr : conditions_.back().get());
 }
 
 std::string DebugSession::back(std::string const& rest)
@@ -356,7 +358,7 @@ std::string DebugSession::show(std::string const& rest)
         std::string text;
         for (sim::StoryEvent const& each : cursor_->full_trace())
             text += numbered_lines(each, each.notes.size());
-        return text + named_events_text(cursor_->cluster(), SIZE_MAX);
+        return text + named_events_text(cursor_->simulation(), SIZE_MAX);
     }
     if (what == "faults" || what == "fault")
         return faults().text(cursor_->cluster().now());

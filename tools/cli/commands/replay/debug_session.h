@@ -68,7 +68,8 @@ private:
     // On until `enough` says so after an event, or the run is over.
     void go_on(std::function<bool()> const& enough);
     void go_to_event(std::uint64_t number);
-    std::string what_happened();
+    // With a `condition`, it lists the events that match it, even if the event has a trace.
+    std::string what_happened(kafka::Condition const* condition = nullptr);
     std::string gdb_command(std::uint64_t event) const;
 
     std::string given_;

@@ -11,6 +11,8 @@
 
 #include "model/base/text/spelling.h"
 #include "model/scenario/conditions/event_table.h"
+#include "model/scenario/conditions/matching.h"
+#include "model/scenario/properties/condition_parts.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/commands/replay/internals_text.h"
 #include "tools/cli/commands/replay/narrow_text.h"
@@ -95,6 +97,25 @@ std::string partition_text(ViewSource const& source, std::string const& name)
     return narrow_table({partition_row(view, *partition)}) + narrow_table(rows);
 }
 
+// A scripted or external client supplies its values. Those of other workloads are filler.
+bool has_supplied_value(View::Record const& record, kafka::Scenario const& scenario)
+{
+    auto const writer = std::ranges::find_if(scenario.workloads, [&](kafka::Workload const& each) {
+        return record.id.starts_with(each.name + "[");
+    });
+    return scenario.has_external_workload() ||
+           (writer != scenario.workloads.end() && writer->is_scripted);
+}
+
+std::string value_cell(std::optional<std::string> const& value)
+{
+    constexpr std::size_t most_bytes = 24;  // Leaves room for the other columns.
+    if (!value)
+        return "null";
+    return fmt::format("{:?}{}", value->substr(0, most_bytes),
+                       value->size() > most_bytes ? "..." : "");
+}
+
 // `which` is a partition, optionally followed by a broker and a first offset.
 std::string records_text(ViewSource const& source, std::string const& which)
 {
@@ -130,13 +151,19 @@ std::string records_text(ViewSource const& source, std::string const& which)
         view.log(partition->topic, partition->index, broker,
                  static_cast<std::int64_t>(std::min<std::uint64_t>(from.value_or(0), INT64_MAX)));
     std::size_t const omitted = records.size() - std::min(records.size(), most);
-    TextRows rows{{"", "record", "epoch", "key", "transaction"}};
-    for (View::Record const& record :
-         std::span{records}.subspan(from ? 0 : omitted, records.size() - omitted))
-        rows.push_back({std::to_string(record.offset), record.id,
-                        std::to_string(record.leader_epoch),
-                        record.key ? fmt::format("{:?}", *record.key) : "",
-                        record.transaction == "none" ? "" : record.transaction});
+    auto const shown = std::span{records}.subspan(from ? 0 : omitted, records.size() - omitted);
+    TextRows rows{{"", "record", "epoch", "key", "value", "transaction"}};
+    for (View::Record const& record : shown)
+        rows.push_back(
+            {std::to_string(record.offset), record.id, std::to_string(record.leader_epoch),
+             record.key ? fmt::format("{:?}", *record.key) : "", value_cell(record.value),
+             record.transaction == "none" ? "" : record.transaction});
+    constexpr std::ptrdiff_t value_column = 4;
+    if (std::ranges::none_of(shown, [&](View::Record const& record) {
+            return has_supplied_value(record, source.cluster.scenario());
+        }))
+        for (std::vector<std::string>& row : rows)
+            row.erase(row.begin() + value_column);
     return fmt::format("{} on {}, high watermark {}\n", name, view.broker(*broker).name,
                        offset_text(replica->high_watermark)) +
            (records.empty() ? "  no records\n" : narrow_table(rows)) +
@@ -267,13 +294,24 @@ try {
     throw usage_error(error.what());
 }
 
-std::string named_events_text(kafka::Cluster const& cluster, std::size_t most)
+std::string named_events_text(SimulationState const& simulation, std::size_t most,
+                              kafka::Condition const* condition)
 {
+    kafka::Cluster const& cluster = simulation.cluster();
+    auto const is_wanted = [&](kafka::Observation const& observation, kafka::EventRow const& row) {
+        return condition == nullptr ||
+               std::ranges::any_of(
+                   kafka::condition_leaves(*condition), [&](kafka::Condition const* leaf) {
+                       auto const* const event = std::get_if<kafka::EventCondition>(&leaf->is);
+                       return event != nullptr && event->event == row.name &&
+                              kafka::EventMatcher{*event}.matches(observation, cluster.names());
+                   });
+    };
     std::string text;
     std::size_t count = 0;
     for (auto const& [observation, row] :
-         std::views::cartesian_product(cluster.observations(), kafka::event_rows())) {
-        if (!row.occurs_in(observation) || ++count > most)
+         std::views::cartesian_product(simulation.last_observations(), kafka::event_rows())) {
+        if (!row.occurs_in(observation) || !is_wanted(observation, row) || ++count > most)
             continue;
         std::vector<std::string> fields;
         for (kafka::EventField const& field : row.fields)

@@ -15,7 +15,9 @@ std::string state_text(SimulationState const& simulation, std::string const& wha
 std::vector<std::string_view> kinds_of_state();
 
 // The events of the condition language that the cluster's last event is, with their fields.
-std::string named_events_text(kafka::Cluster const& cluster, std::size_t most);
+// With a `condition`, only those that it matches.
+std::string named_events_text(SimulationState const& simulation, std::size_t most,
+                              kafka::Condition const* condition = nullptr);
 std::string violation_text(kafka::check::Violation const& violation);
 
 }  // namespace odradek::cli
