@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "model/base/words/gists.h"
+
 namespace odradek::kafka::explain {
 
 namespace {
@@ -150,6 +152,23 @@ std::set<Number> inevitable_in(Chronicle const& chronicle, std::vector<Number> c
     return inevitable;
 }
 
+// The last ISR shrink of the affected partition between the faults. It left fewer copies for the
+// later faults, so it ranks like evidence.
+std::optional<Number> shrink_between(Chronicle const& chronicle, std::vector<Number> const& faults,
+                                     std::vector<std::optional<std::uint32_t>> const& distances,
+                                     Choice const& choice)
+{
+    if (faults.empty())
+        return std::nullopt;
+    for (Number number = faults.back(); number > faults.front(); --number)
+        if (distances[number] &&
+            std::ranges::any_of(chronicle.steps()[number].notes, [&](Saying const& note) {
+                return words::is_isr_shrink(note.gist) && choice.of(note) == About::it;
+            }))
+            return number;
+    return std::nullopt;
+}
+
 }  // namespace
 
 std::vector<ToldStep> explain(Chronicle const& chronicle, Tried const& tried)
@@ -160,6 +179,7 @@ std::vector<ToldStep> explain(Chronicle const& chronicle, Tried const& tried)
     std::set<Number> const inevitable = inevitable_in(chronicle, deeds);
     Number const begin = begin_of(chronicle, deeds);
     Choice const choice(chronicle);
+    std::optional<Number> const shrink = shrink_between(chronicle, deeds, distances, choice);
     // The heavier and the nearer, the sooner it is told.
     struct Candidate {
         ToldStep told;
@@ -186,8 +206,9 @@ std::vector<ToldStep> explain(Chronicle const& chronicle, Tried const& tried)
                                     (need != Need::needless && inevitable.count(number) != 0);
         bool const shows_it = step.proof && !std::exchange(any_proof, true);
         std::optional<Habit> const habit = habit_of(step, candidate.told.notes);
-        bool const is_again = habit && !known.insert(*habit).second;
-        candidate.merit = 4 * static_cast<std::int64_t>(step.weight) + (step.proof ? 16 : 0) +
+        bool const is_again = habit && !known.insert(*habit).second && number != shrink;
+        candidate.merit = 4 * static_cast<std::int64_t>(step.weight) +
+                          (step.proof || number == shrink ? 16 : 0) +
                           (need == Need::needed && !step.ended_step ? 20
                            : candidate.told.inevitable              ? 8
                                                                     : 0) +

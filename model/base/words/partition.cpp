@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/base/protocol/list_of_brokers.h"
+#include "model/base/words/gists.h"
 #include "model/base/words/matter.h"
 #include "model/base/words/name.h"
 
@@ -237,6 +238,13 @@ sim::Note words_of(ElectionRefused const& event, sim::Who const& /*node_names*/)
                                       fmt::format("no {} election for {}: {}",
                                                   event.is_unclean ? "unclean" : "preferred",
                                                   name(event.partition), to_string(event.error))));
+}
+
+bool is_isr_shrink(sim::Gist gist)
+{
+    return (gist.fact == sim::number_of_type<InSyncChanged>() ||
+            gist.fact == sim::number_of_type<IsrAccepted>()) &&
+           gist.sense == static_cast<std::uint8_t>(IsrChangeDirection::shrinks);
 }
 
 sim::Note words_of(InSyncChanged const& event, sim::Who const& node_names)

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "model/base/text/utf8.h"
+#include "model/base/words/gists.h"
 #include "model/base/words/matter.h"
 #include "tools/cli/report/explanation/decisive_times.h"
 #include "tools/cli/report/explanation/question.h"
@@ -289,6 +290,9 @@ RecordedFinding& finding_about(FoundOut const& found, std::vector<RecordedFindin
 
 std::uint8_t weight_of(kafka::explain::Step const& step)
 {
+    if (std::ranges::any_of(step.notes, kafka::words::is_failed_call,
+                            &kafka::explain::Saying::gist))
+        return 3;
     // A late message can be an important cause, but on a bad network every message is late.
     bool const is_only_late = step.sent && step.weight == Weight::decision;
     switch (is_only_late ? step.if_in_time : step.weight) {

@@ -11,6 +11,7 @@
 #include "sim/trace/one_line.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/paragraph.h"
+#include "tools/cli/output/values.h"
 #include "tools/cli/report/explanation/report.h"
 #include "tools/cli/runner/results/delays/delay_text.h"
 #include "tools/cli/runner/results/violation_causes.h"
@@ -419,7 +420,11 @@ std::string well_text(ExplainReport const& report, std::size_t most, Paint const
             : "No violations: all invariants, metric bounds and end-state expectations hold.");
     if (report.course)
         text += course_text(*report.course, most);
-    text += "  --record orders-0@100    trace one record\n";
+    bool const has_example =
+        report.course && report.course->longest && !report.course->longest->partition.empty();
+    text += fmt::format("  --record {:<14}  trace one record\n",
+                        has_example ? sim::one_line(shell_word(report.course->longest->record))
+                                    : "TOPIC-N@OFFSET");
     if (!report.served)
         text += "  odradek sweep FILE       search for a seed with a violation\n";
     return text +

@@ -47,6 +47,15 @@ bool is_command(std::vector<std::string> const& words)
     return words.size() > 1 && std::filesystem::path(words.front()).filename() == "odradek";
 }
 
+// Run folders are always read leniently. Their repeat command has the option only if it matters.
+bool needs_lenient_config(std::string const& file, ScenarioArguments arguments,
+                          kafka::ReadResult const& read)
+{
+    if (!std::exchange(arguments.lenient_config, false) || read.diagnostics.empty())
+        return false;
+    return file == "-" || load(file, arguments).variants != read.variants;
+}
+
 kafka::Scenario read_one(std::string const& file, ScenarioArguments const& arguments, bool quiet,
                          Sweep& alone)
 {
@@ -61,6 +70,8 @@ kafka::Scenario read_one(std::string const& file, ScenarioArguments const& argum
         throw usage_error(fmt::format("{} has {} variants", file, chosen.size()),
                           fmt::format("choose one, as in --variant {}",
                                       shell_word(read.variants.front().variant)));
+    if (needs_lenient_config(file, arguments, read))
+        alone.options = " --lenient-config";
     alone.file = file;
     alone.variants_in_file = read.variants.size();
     alone.variants.push_back({chosen.front(), nullptr, 0, 1, false});
@@ -185,8 +196,6 @@ NamedRun find_run(std::string const& given, RunChoice const& choice)
     run.alone.variants.front().scenario = run.scenario;
     run.alone.variants.front().first_seed = run.seed;
     run.alone.settings = settings_of(arguments);
-    if (arguments.lenient_config)
-        run.alone.options = " --lenient-config";
     if (std::string const backend = choice.backend.value_or(""); !backend.empty()) {
         if (!is_plugin_backend(backend))
             throw usage_error(fmt::format("--backend: \"{}\" is not a plugin", backend),
