@@ -48,10 +48,15 @@ def generated_project(seed, place):
     if place == "env_file":
         second = chains.define(outer, own)
         value = chains.number(own | outer)
+        # `new` assumes that Compose also gets an env file that defines a required variable.
+        value.is_certain &= not any(f"${{{key}}}" in environment[name]
+                                    for key in own if key not in project)
         return files | {"compose.yaml": compose(environment, env_file=["a.env", "b.env"]),
                         "a.env": env_file(*first),
                         "b.env": env_file(*second, f"{VARIABLE}={value.written}")}, value
     value = chains.number(own | declared)  # The container's shell expands it.
+    # `new` does not tell such a reference from one to an unknown variable of the project.
+    value.is_certain &= all(one.is_certain for key, one in project.items() if key in value.written)
     script = f"kafka-server-start.sh x --override {KEY}={value.written.replace('$', '$$')}"
     return files | {"a.env": env_file(*first), "compose.yaml": compose(
         environment, env_file="a.env", command=["sh", "-c", script])}, value

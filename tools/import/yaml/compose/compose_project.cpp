@@ -206,16 +206,25 @@ void apply_env_files(YamlNode& service, ReadOptions const& options, ExpansionBud
                 continue;
             read.use(item);
             YamlNode file{YamlNode::Kind::map};
+            std::set<std::string> names;
+            auto const apply = [&] {
+                assign_paths(file);
+                overlay_yaml(environment, std::exchange(file, YamlNode{YamlNode::Kind::map}),
+                             OverlayRule::upper_wins, read.facts);
+                names.clear();
+            };
             for (Setting const& variable : variables) {
                 std::optional<Expansion> const value = definer.define(variable);
                 if (!value)
                     continue;
+                if (names.contains(variable.key))  // A later line replaces the earlier one.
+                    apply();
+                names.insert(variable.key);
                 file.children.push_back(YamlNode{YamlNode::Kind::scalar, variable.origin,
                                                  variable.key, env_file_value(*value)});
                 budget.charge(file.children.back(), item.origin);
             }
-            assign_paths(file);
-            overlay_yaml(environment, std::move(file), OverlayRule::upper_wins, read.facts);
+            apply();
         }
     }
     if (!environment)
