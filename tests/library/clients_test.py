@@ -366,6 +366,29 @@ class Faults(Base):
         self.assertLessEqual(len(calls), 2, found.scenario)
         self.assertEqual({call["method"] for call in calls}, {"send"})
 
+    def test_a_counterexample_says_how_to_repeat_it(self):
+        def test(cluster):
+            sent = []
+            cluster.at_end("nothing is sent", lambda view: not sent)
+            sent.append(cluster.producer("till", {"acks": 1}).send("orders", "tea").get())
+
+        found = odradek.find_counterexample(SHOP, range(3, 4), test)
+        lines = found.text.splitlines()
+        self.assertRegex(lines[0], "^VIOLATED: nothing is sent")
+        self.assertRegex(lines[-2], "original seed: 3, ")
+        self.assertRegex(lines[-1], f"shrunk seed: {found.shrunk.seed}, ")
+        self.assertLess(len(lines), 6)
+        found.save("found.json")
+        self.assertIn("rerun its test with the original scenario and seed",
+                      " ".join(launcher.odradek("run", "found.json", code=2).stdout.split()))
+        saved = Simulation("found.json")
+        with self.assertRaisesRegex(SimulationError, "already has the scripted calls of till"):
+            test(saved)
+        saved.finish()
+        original = Simulation(SHOP, seed=found.original.seed)
+        test(original)
+        self.assertEqual(original.finish().outcome, "violated")
+
 
 class Verdicts(Base):
     def test_an_error_that_the_test_ignores_is_no_pass(self):

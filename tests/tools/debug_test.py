@@ -133,6 +133,17 @@ class Moving(Case):
                 self.assertGreater(len(TRACED.findall(found)), 1)
                 self.assertIn("not found before this event", found)
 
+    def test_a_stop_shows_the_matching_event_with_its_fields(self):
+        shrunk = "IsrShrunk: topic in, partition 0, broker 2"
+        only_in = '{"event":"IsrShrunk","where":{"topic":"in"}}'
+        for commands, event in ((["run IsrShrunk"], shrunk),
+                                (["run LeaderElected"], "LeaderElected: topic in, partition 0"),
+                                ([f"run {only_in}", "step", "back IsrShrunk"], shrunk),
+                                (["run IsrShrunk", "show event"], shrunk)):
+            with self.subTest(commands):
+                self.assertIn(event, " ".join(self.last(lost_write(5), *commands).split()))
+        self.assertNotIn("IsrShrunk: topic __", self.session(lost_write(5), f"run {only_in}"))
+
     def test_back_to_a_name_reverses_next(self):
         scenario = shop(chaos=CHAOS)
         self.assertEqual(self.last(scenario, "run 4s", "next in-0", "next in-0", "back in-0"),
@@ -168,6 +179,20 @@ class Views(Case):
         self.assertNotEqual(records("broker-2")[-1], records("broker-1")[-1])
         self.assertIn("neither a replica", self.session(shop(), "run 5s", "show records in-0 x",
                                                         code=64))
+
+    def test_records_have_the_values_that_a_test_supplied(self):
+        sends = [{"at": "2s", "do": "call", "target": "client:p",
+                  "with": {"method": "send", "topic": "in", "value": value}}
+                 for value in ("tea", "x" * 100)]
+        scenario = shop(sends, workloads={"p": {"type": "scripted-producer"}})
+        self.assertRegex(self.last(scenario, "run 5s", "show records in-0"),
+                         r'(?s)value.*"tea"\n.*"x{24}"\.\.\.\n')
+        self.assertNotIn("value", self.last(shop(), "run 5s", "show records in-0"))
+
+    def test_an_error_points_to_the_debuggers_help(self):
+        text = self.session(shop(), "show missing-0", code=64)
+        self.assertIn("The debugger's command `help`", text)
+        self.assertNotIn("odradek help", text)
 
     def test_a_dead_producers_request_is_in_flight(self):
         scenario = late_request(10, 6)

@@ -10,6 +10,18 @@ from harness import Case, main
 SCREEN = 40  # Lines.
 
 
+def write_stock(folder, producer, timeline):
+    file = os.path.join(folder, "stock.json")
+    with open(file, "w") as out:
+        json.dump({
+            "version": 1, "name": "stock", "run": {"kafka": "3.9", "seed": 1, "duration": "90s"},
+            "cluster": {"brokers": {"count": 3}},
+            "topics": {"stock": {"assignment": {"0": [1, 2]},
+                                 "config": {"min.insync.replicas": 1}}},
+            "workloads": {"atm": producer}, "timeline": timeline}, out)
+    return file
+
+
 class Explanation(Case):
     def explains(self, *arguments):
         """The text as one line, so that no sentence is broken; and that it fits a screen."""
@@ -52,6 +64,19 @@ class Reasons(Explanation):
             "it was not in the ISR, so the election is unclean",
             "truncates its log from offset 240 to 50",
         )
+
+    def test_a_lost_write_shows_the_isr_shrink_between_its_faults(self):
+        with tempfile.TemporaryDirectory() as folder:
+            file = write_stock(
+                folder, {"type": "producer", "topic": "stock", "rate": "10/s"},
+                [{"at": "35s", "do": "isolate", "target": "broker:2", "for": "15s"},
+                 {"at": "45s", "do": "power-loss", "target": "broker:1", "for": "5s"}])
+            self.in_order(
+                self.exits(0, "explain", file, "--violation", "lost-write").stdout,
+                "the network is partitioned",
+                "broker-2 is no longer in sync for stock-0; ISR: broker-1",
+                "broker-1 loses power",
+            )
 
     def test_a_loss_of_power_explains_why_a_log_came_back_empty(self):
         self.in_order(
@@ -233,8 +258,40 @@ class Forms(Explanation):
             "Writes of payments took up to 8.7 s",
             "waited:",
             "broker-2 was down, but still led orders-0",
-            "--record orders-0@100",
+            "--record 'payments[0]#",
         )
+
+    def test_a_failed_call_is_shown_and_the_suggested_record_exists(self):
+        def send(at, **more):
+            return {"at": f"{at}s", "do": "call", "target": "client:atm",
+                    "with": {"method": "send", "topic": "stock", "value": "tea"} | more}
+
+        with tempfile.TemporaryDirectory() as folder:
+            file = write_stock(
+                folder,
+                {"type": "scripted-producer",
+                 "config": {"delivery.timeout.ms": 3000, "request.timeout.ms": 1500}},
+                [*map(send, range(1, 15)),
+                 {"at": "20s", "do": "pause", "target": "broker:1", "for": "5s"},
+                 send(21, error="TimeoutException")])
+            text = self.explains(file)
+            self.assertIn("send fails with TimeoutException", text)
+            self.assertIn("stock-0", self.explains(file, "--record",
+                                                   re.search("--record '(.*?)'", text)[1]))
+
+    def test_the_repeat_command_is_lenient_only_if_the_scenario_needs_it(self):
+        with tempfile.TemporaryDirectory() as folder:
+            for config in ({}, {"interceptor.classes": "example.Audit"}):
+                file = write_stock(folder, {"type": "producer", "topic": "stock", "rate": "1/s",
+                                            "config": config}, [])
+                self.exits(0, "run", "-q", file, "--lenient-config", "--out", folder)
+                saved = os.path.join(folder, "stock", "latest")
+                repeat = re.search("repeat: (.*)", self.exits(0, "explain", saved).stderr)[1]
+                self.assertNotIn("--lenient-config", repeat)
+                self.exits(0, *repeat.split()[1:])
+                command = f"odradek run {file} --lenient-config"
+                repeat = re.search("repeat: (.*)", self.exits(0, "explain", command).stderr)[1]
+                self.assertEqual("--lenient-config" in repeat, bool(config))
 
     def test_a_record_that_is_there_twice_was_sent_twice(self):
         self.in_order(
