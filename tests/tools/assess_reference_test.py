@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
-from launcher import case_sample, main, odradek
+from launcher import ROOT, case_sample, main, odradek
 
 load_tests = case_sample
 Json = dict[str, Any]
@@ -179,6 +179,14 @@ class Findings(ReferenceTest):
         self.assertIn("broker.session.timeout.ms=40000", result["reference"]["worse"][0])
         self.compare(slow, changed(slow, {f"{WRITER}/linger.ms": 20}), code=0, only="broker-crash")
         self.assertIn("Risks that are rare or not new: records wait", self.text())
+
+    def test_a_failure_in_a_part_of_the_runs_leads_the_output(self) -> None:
+        safe = json.loads((ROOT / "tests/verdicts/clusters/plain.json").read_text())
+        safe = changed(safe, {"/timeline": [], "/cluster/brokers/count": 3,
+                              "/workloads/to-orders/rate": "4/s"})
+        result = self.compare(safe, changed(safe, {f"{TOPIC}/min.insync.replicas": 3}), code=1,
+                              only="broker-crash")
+        self.assertIn("stay blocked", " ".join(result["reference"]["worse"]))
 
     def test_a_reference_excuses_nothing_with_strict(self) -> None:
         slow = changed(PLAIN, {f"{BROKERS}/broker.session.timeout.ms": 40_000})
