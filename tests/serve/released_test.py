@@ -16,6 +16,13 @@ from served_orders import only_run
 from server import ROOT, Server, odradek
 from wire_client import Connection
 
+# isort: split
+from launcher import LMDB_BACKEND, PROGRAM
+
+os.environ["ODRADEK_PROGRAM"] = PROGRAM
+sys.path.insert(0, str(ROOT / "tools/integrations/python/src"))
+from odradek import Simulation
+
 
 def key_paths(value, path=""):
     if isinstance(value, dict):
@@ -231,6 +238,36 @@ class AssessmentAndErrorPathsTest(ReleaseCase):
             with closing(Connection(server.ready["clients"]["app[0]"])) as connection:
                 login = log_in(connection, "app", "app-secret", SHA512)
                 self.assertEqual((login["error_code"], produce(connection)), (0, 0))
+
+
+class PropertiesAndStoredDataTest(ReleaseCase):
+    release = "8b602526"
+
+    def test_runs_with_a_property_and_with_stored_data_replay(self):
+        self.check_replays("properties", "stored")
+
+    def test_a_saved_simulation_keeps_its_seed_and_its_fault(self):
+        run = only_run(self.document([0, 1], "run", "simulation.json"))
+        self.assertEqual(run["seed"], "7")
+        self.assertIn("blocked-writes", [finding["kind"] for finding in run["findings"]])
+
+    def test_a_saved_counterexample_still_breaks_its_property(self):
+        cluster = Simulation(self.root / "counterexample.json")
+        cluster.always("three replicas are in sync",
+                       lambda view: len(view.partition("orders", 0).isr) in (0, 3))
+        self.assertIn("three replicas are in sync: the property is false", cluster.finish().text)
+
+    def test_the_headroom_keeps_its_fields_and_resources(self):
+        stored = self.stored("headroom.json")
+        current = self.document([1], "assess", "stored.json", "--only", "headroom", "--no-remedies")
+        self.assertEqual(key_paths(stored) - key_paths(current), set())
+        self.assertLessEqual({row["resource"] for row in stored["headroom"]},
+                             {row["resource"] for row in current["headroom"]})
+
+    @unittest.skipUnless(LMDB_BACKEND, "the LMDB backend is not built")
+    def test_the_store_of_a_plugin_keeps_its_files(self):
+        self.assertIn("55 files", self.call([0], "storage", "verify", "store", "--backend",
+                                            f"plugin:{LMDB_BACKEND}"))
 
 
 if __name__ == "__main__":
