@@ -6,7 +6,8 @@ While a value does harm, the next milder one follows.
 A run is *harmed* if a figure is above twice the safe cluster's worst in that campaign, and a delay
 also above 9 s. One run of each campaign screens a value. Its harm is *clear* if 4 of 12 further
 runs are harmed in the same figure. Only then does `assess` run, until a row fails or names the key.
-With the safe cluster as its reference, that row must fail, and name the key.
+With the safe cluster as its reference, that row must fail as a change for the worse,
+and name the key.
 
 CI tries one key. EXTREMES_KEYS is a regular expression; "." takes up to an hour.
 """
@@ -107,7 +108,7 @@ def blame_against(reference: Json, cluster: Json, row: str, key: str) -> str | N
         print(json.dumps(reference), file=file, flush=True)
         result = assessment(cluster, row, "--reference", file.name)
     comparison = result["reference"]
-    if result["verdict"] != "violated":
+    if result["verdict"] != "violated" or not comparison["worse"]:
         return None
     if key in " ".join(comparison["worse"]):
         return "finding"
