@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/observations/replica_moves.h"
 
 namespace odradek::kafka::explain {
@@ -14,6 +15,12 @@ void DeletionIncidents::Replica::set_start(Offset offset)
 {
     start = offset;
     highest_start = std::max(highest_start, offset);
+}
+
+void DeletionIncidents::Replica::on_growth(Offset end)
+{
+    if (restored_end <= end)
+        restored_end.reset();
 }
 
 void DeletionIncidents::see(check::Fact const& fact)
@@ -74,19 +81,67 @@ void DeletionIncidents::track_log_start(check::Fact const& fact)
         replica.set_start(std::max(replica.start, segment->to));
     } else if (auto const* recovery = loaded_log(fact.is)) {
         Replica& replica = replica_of(*recovery);
-        if (recovery->log_start < replica.start)
+        if (recovery->log_start < replica.start) {
             record_hit("log-start-written-at-once", {recovery->partition});
+            if (recovery->log_end == replica.start) {
+                replica.restored_end = replica.start;
+                replica.has_rewound = false;
+            }
+        }
         replica.set_start(recovery->log_start);
         replica.rebuilt_from = replica.start;
     } else if (auto const* truncation = get_if<LogTruncated>(&fact.is)) {
-        Replica& replica = replica_of(*truncation);
-        // A forward truncation restarts the log at the leader's log start offset.
-        if (truncation->to > truncation->from || truncation->to < replica.start)
-            replica.set_start(truncation->to);
-        replica.rebuilt_from = replica.start;
+        on_truncation(fact.time, *truncation);
     } else if (auto const* removal = get_if<ReplicaDeleted>(&fact.is)) {
         replica_of(*removal) = {};
     }
+}
+
+void DeletionIncidents::on_truncation(sim::Instant time, LogTruncated const& truncation)
+{
+    Replica& replica = partitions_[truncation.partition].replicas[truncation.broker];
+    // A forward truncation restarts the log at the leader's log start offset.
+    if (truncation.to > truncation.from)
+        replica.on_growth(truncation.to);
+    if (truncation.to > truncation.from || truncation.to < replica.start)
+        replica.set_start(truncation.to);
+    replica.rebuilt_from = replica.start;
+    if (truncation.to >= truncation.from || replica.restored_end != truncation.from)
+        return;
+    replica.has_rewound = true;
+    Incident incident =
+        rewind_incident(time, truncation.partition, truncation.broker, truncation.to);
+    incident.invariants = "isr-has-committed";
+    incident.until = time;
+    evidence_.incidents.push_back(std::move(incident));
+}
+
+// Without a leader epoch, a follower truncates to the high watermark of its checkpoint.
+Incident DeletionIncidents::rewind_incident(sim::Instant time, TopicPartition id, BrokerId broker,
+                                            Offset end)
+{
+    return {.cause = named_cause("log-start-written-at-once"),
+            .evidence =
+                fmt::format("a crash of broker-{} undid the deletion of {} below offset "
+                            "{}; without a leader epoch, it truncated its log to offset {}",
+                            broker.value, names_.partition(id),
+                            partitions_[id].replicas[broker].restored_end->value, end.value),
+            .time = time,
+            .invariants = std::string{broken_by_log_loss},
+            .partition = id};
+}
+
+// The leader reuses offsets, so only records at those offsets can be missed.
+void DeletionIncidents::on_rewound_leader(sim::Instant time, BecameLeader const& leader)
+{
+    Incident incident = rewind_incident(time, leader.partition, leader.broker, leader.log_end);
+    incident.first_lost = leader.log_end;
+    incident.affects = [end = partitions_[leader.partition].replicas[leader.broker].restored_end](
+                           CoordinatorScope const&, check::Violation const& violation) {
+        return !has_trait(violation.name, Law::missing_record) ||
+               (violation.subject.offset && violation.subject.offset < end);
+    };
+    evidence_.incidents.push_back(std::move(incident));
 }
 
 // The leader's metadata can be stale, so a broker that is already unfenced again counts too.
@@ -110,6 +165,10 @@ void DeletionIncidents::on_leader(sim::Instant time, BecameLeader const& leader)
     std::erase_if(partition.written,
                   [&](auto const& batch) { return batch.second.end > leader.log_end; });
     partition.leader = leader;
+    Replica& replica = partition.replicas[leader.broker];
+    if (replica.has_rewound && replica.restored_end > leader.log_end)
+        on_rewound_leader(time, leader);
+    replica.restored_end.reset();
     check_leader(time, leader);
 }
 
@@ -137,6 +196,7 @@ void DeletionIncidents::on_append(sim::Instant time, RecordsAppended const& appe
 {
     RecordBatch const& batch = *append.batch;
     Partition& partition = partitions_[append.partition];
+    partition.replicas[append.broker].on_growth(batch.end_offset());
     if (append.as_leader && batch.from_producer())
         for (std::int32_t index = 0; index < batch.record_count; ++index)
             if (batch.key_bytes(index) == null_bytes) {

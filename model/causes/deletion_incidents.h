@@ -29,8 +29,13 @@ private:
         Offset highest_start{0};  // A crash can lower `start`.
         Offset rebuilt_from{0};   // The log start offset when the producer state was last rebuilt.
         std::optional<MissedDeletion> missed;
+        // The log end offset at which a crash undid the deletion of all records. Such a log has no
+        // leader epoch. It is reset when the log grows to that offset, or the replica is elected.
+        std::optional<Offset> restored_end;
+        bool has_rewound{false};  // It has truncated that log.
 
         void set_start(Offset offset);
+        void on_growth(Offset end);
     };
     struct Written {
         Offset end;
@@ -50,6 +55,9 @@ private:
 
     void on_compaction(sim::Instant time, LogCompacted const& compaction);
     void track_log_start(check::Fact const& fact);
+    void on_truncation(sim::Instant time, LogTruncated const& truncation);
+    Incident rewind_incident(sim::Instant time, TopicPartition id, BrokerId broker, Offset end);
+    void on_rewound_leader(sim::Instant time, BecameLeader const& leader);
     void on_deletion(sim::Instant time, RecordsDeleted const& deletion);
     void on_leader(sim::Instant time, BecameLeader const& leader);
     void check_leader(sim::Instant time, BecameLeader const& leader);

@@ -70,8 +70,8 @@ void add_open_switches(std::vector<Switch>& switches)
          .off = "the offset is checkpointed every log.flush.start.offset.checkpoint.interval.ms",
          .on = "the offset is checkpointed immediately, so the low watermark in the response is "
                "durable",
-         .judge =
-             "deleted-stays-deleted: deleted records reappear after all in-sync replicas crash"}));
+         .judge = "deleted-stays-deleted, isr-has-committed: deleted records reappear after a "
+                  "crash, and a follower can truncate them"}));
     switches.push_back(row(
         rule::coordinator_loads_committed,
         {.name = "coordinator-loads-what-is-committed",

@@ -48,6 +48,31 @@ TEST_CASE("a rebuilt producer state explains the duplicate of a deleted batch")
                   });
 }
 
+TEST_CASE("an undone deletion of a whole log explains its truncation, and the reuse of offsets")
+{
+    for (bool const leads : {false, true})
+        check_pattern("log-start-written-at-once", {"partly deleted", "checkpointed", "caught up"},
+                      [&](Replay& run, std::string const& change) {
+                          run.commit_ten();
+                          run.raise_log_start(b2, change == "partly deleted" ? 9 : 10);
+                          run.restart(b2, 10, change == "checkpointed" ? 10 : 0);
+                          if (change == "caught up") {
+                              run.truncate(b2, 10, 0);
+                              run.truncate(b2, 0, 10);
+                          }
+                          run.truncate(b2, 10, 4);
+                          if (!leads)
+                              return run.causes("isr-has-committed");
+                          CHECK(run.causes("uncommitted-read") == "");
+                          run.lead(b2, 1, 4);
+                          for (int const other : {3, 10})
+                              CHECK(run.causes("lost-write", {.offset = Offset{other}}) == "");
+                          CHECK(run.causes("lost-write", {.offset = Offset{9}}) ==
+                                run.causes("uncommitted-read"));
+                          return run.causes("uncommitted-read");
+                      });
+}
+
 TEST_CASE("an expired batch explains a duplicate in the next producer epoch")
 {
     check_pattern("expired-batch-bumps-epoch", {"same epoch", "rejected", "expired earlier"},

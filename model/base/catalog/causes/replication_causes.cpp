@@ -79,9 +79,11 @@ constexpr CauseRow replication_cause_rows[] = {
      .title = "a crash undoes a deletion of records",
      .summary = "DeleteRecords is acknowledged before the new log start offset is checkpointed, so "
                 "a crash brings the records back. Their leader epochs stay deleted, which can hide "
-                "a divergent follower or mislead a lookup by timestamp.",
+                "a divergent follower, mislead a lookup by timestamp, or make a follower truncate "
+                "committed offsets.",
      .pattern = "a follower keeps records at offsets that a later leader reused and deleted, "
-                "before a crash undid the deletion; or, with tiered storage, a lookup by timestamp "
+                "before a crash undid the deletion; or a follower truncates a log whose complete "
+                "deletion a crash undid; or, with tiered storage, a lookup by timestamp "
                 "is wrong while the leader's log start offset is below an earlier one",
      .breaks = "deleted-stays-deleted"},
     {.name = "same-epoch-again",
