@@ -67,10 +67,8 @@ Counts Round::reference_counts(Finding& finding)
 
 void Round::decide_if_new(Finding& finding)
 {
-    // Our choices, once the verdict is known. Until one failure is shown to be new, each gets more
-    // runs: they tell a harm in a third of the runs from none, which 12 runs cannot.
+    // Our choice, once the verdict is known: 12 runs distinguish a harm in 7 of them from none.
     constexpr std::size_t runs_beside_failure = 12;
-    constexpr std::size_t runs_for_first_regression = 25;
     bool const is_tolerated = finding.status == Status::tuning || finding.status == Status::shared;
     if (!reference_ ||
         (!is_tolerated && (finding.recurrence_in || finding.status != Status::fails)))
@@ -83,10 +81,15 @@ void Round::decide_if_new(Finding& finding)
     Evidence evidence = evidence_of(finding);
     bool const decides = result_.exit_code() != ExitCode::violated;
     bool const may_lead = !is_tolerated && std::ranges::none_of(result_.findings, &Finding::is_new);
+    std::size_t const all_runs = std::min<std::size_t>(evidence.max_runs, runs_for_rarity);
     if (!decides)
-        evidence.max_runs =
-            std::min(evidence.max_runs, may_lead ? runs_for_first_regression : runs_beside_failure);
-    Decision const decision = decide_novelty(evidence, reference_counts(finding));
+        evidence.max_runs = std::min(all_runs, runs_beside_failure);
+    Decision decision = decide_novelty(evidence, reference_counts(finding));
+    // Until one failure is shown to be new, a less frequent one gets more runs.
+    while (may_lead && decision.status == Status::undecided && evidence.max_runs < all_runs) {
+        evidence.max_runs = std::min(all_runs, 2 * evidence.max_runs);
+        decision = decide_novelty(evidence, reference_counts(finding));
+    }
     finding.is_new = decision.status == Status::fails;
     // With --strict, it has failed already.
     if (is_tolerated &&
