@@ -54,7 +54,7 @@ private:
         std::int64_t wanted{0};    // Offset or timestamp.
     };
     enum class Lookup : std::uint8_t { none, under_way, lost };
-    bool of_brokers() const { return kind_ >= Kind::describe_log_dirs; }
+    bool of_brokers() const { return kind_ != Kind::delete_records && kind_ != Kind::list_offsets; }
     void add(BrokerAnswer answer, std::int64_t wanted);
     void look_up(AdminTurn const& at);
     void ask(AdminTurn const& at);
