@@ -1,5 +1,6 @@
 #include "tools/programs/run/supervised_connections.h"
 
+#include "model/base/config/socket_capacity.h"
 #include "tools/programs/run/program_driver.h"
 
 #if ODRADEK_VIRTUAL_TIME
@@ -70,8 +71,12 @@ void SupervisedConnections::forward_requests(supervisor::ConnectionId socket)
     while (stream.has_frame() && cluster_.has_room(id))
         cluster_.send(id, stream.take_frame());
     bool const is_blocked = stream.has_frame();
-    if (is_blocked ? blocked_.insert(socket).second : blocked_.erase(socket) != 0)
-        supervisor_.set_receiving(socket, !is_blocked);
+    if (is_blocked)
+        blocked_.insert(socket);
+    // The program's Unix socket blocks after a few dozen writes. TCP's buffers take far more.
+    if (is_blocked || blocked_.erase(socket) != 0)
+        supervisor_.set_receiving(socket, !is_blocked ||
+                                              stream.buffered_bytes() < kafka::socket_capacity());
     if (std::string const problem = stream.problem(); !problem.empty()) {
         cluster_.log_rejection(id, problem);
         close(socket);

@@ -30,6 +30,7 @@ public:
     void on_unread_output() { has_unread_output_ = true; }
     void discard_input() { is_closed_ = true; }
 
+    std::size_t buffered_bytes() const { return frames_.size(); }
     bool has_frame() const { return frames_.has_frame(); }
     std::string take_frame() { return frames_.take_frame(); }
     // The reason to close the connection after its complete frames, or an empty string.

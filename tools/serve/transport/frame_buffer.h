@@ -25,6 +25,7 @@ public:
     // The reason why the next frame is not acceptable, or an empty string.
     std::string problem() const;
     std::uint32_t announced_size() const;  // 0 if the prefix is incomplete.
+    std::size_t size() const { return end_ - begin_; }
     bool has_frame() const;
     std::string take_frame();  // Without its prefix.
 
