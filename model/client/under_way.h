@@ -60,9 +60,10 @@ public:
     // The connection must be ready.
     template <class Asked>
     void send(NetworkClient& network, Env const& env, NodeId node,
-              typename Asked::Request&& request, Asked asked, Out& out, Duration timeout = {})
+              typename Asked::Request&& request, Asked asked, Out& out, Duration timeout = {},
+              std::uint64_t bytes = 0)
     {
-        network.send(env, node, std::move(request), add(std::move(asked)), out, timeout);
+        network.send(env, node, std::move(request), add(std::move(asked)), out, timeout, bytes);
     }
 
     // Handles an event on the network client's channel. Returns false if it was ignored.

@@ -158,6 +158,20 @@ class Producer(unittest.TestCase):
                 config["socket.timeout.ms"] = 15_000
             self.assertEqual("MESSAGE_TOO_LARGE" in json.dumps(first_run(case)), seed % 2, case)
 
+    def test_a_backlog_forms_once_a_stalled_leader_fills_the_socket(self) -> None:
+        for number in range(12):
+            draw = random.Random(number)
+            rate, send_buffer = draw.choice([20, 50, 200]), draw.choice([0, 30_000, 600_000])
+            capacity = 160_000 + (min(send_buffer, 212_992) * 4 // 3 or 420_000)
+            load = draw.choice([0.4, 0.7, 1.5, 3])  # Of that capacity, in a stall of five seconds.
+            size = int(load * capacity / 5 / rate)
+            shop = own({"socket.send.buffer.bytes": send_buffer, "linger.ms": 0})
+            case = scenario(shop | {"rate": f"{rate}/s", "value": {"size": size}, "stop": "20s"},
+                            None, step("pause", f"broker:{draw.randint(2, 3)}", "5s"))
+            case["topics"]["orders"]["config"] = {"max.message.bytes": 50_000}
+            with self.subTest(number):
+                self.assertEqual(failures(first_run(case)) > 0, load > 1)
+
     def test_a_retried_backlog_stays_one_batch(self) -> None:
         for rate, limit in (10, 700_000), (20, 300_000):
             shop = own({"enable.idempotence": True}) | {"value": {"size": "10KB"},

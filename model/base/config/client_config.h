@@ -104,6 +104,8 @@ struct LibrdkafkaProducerConfig {
     std::int32_t batch_num_messages{0};
     std::string partitioner;
     sim::Duration sticky_linger;
+    // With a full socket, librdkafka makes no request (queue.buffering.backpressure.threshold).
+    std::uint64_t socket_capacity{UINT64_MAX};
 };
 
 struct ProducerConfig : ClientConfig, ProducerKeys {

@@ -115,12 +115,14 @@ Instant NetworkClient::retry_at(Env const& env, NodeId node) const
     return std::max(env.now, connection->retry_at);
 }
 
-void NetworkClient::await(Env const& env, Request const& request, Out& out)
+void NetworkClient::await(Env const& env, Request request, Out& out)
 {
     Connection* connection = find(request.node);
     ENSURE(connection != nullptr && connection->state == State::open,
            "a request is sent over an open connection");
     own_timeouts_ = own_timeouts_ || request.timeout != Duration{};
+    if (!connection->requests.empty())
+        request.end_byte += connection->requests.back().end_byte;
     connection->requests.emplace_back(request);
     connection->last_used = env.now;
     ++in_flight_;

@@ -34,6 +34,8 @@ public:
         Duration max_idle{Duration::forever()};  // connections.max.idle.ms
         // Limits check_reconnection(), if it is shorter than request_timeout.
         Duration check_timeout{Duration::forever()};
+        // The socket blocks once more than this many bytes wait behind the oldest request.
+        std::uint64_t socket_capacity{UINT64_MAX};
     };
     // A request that is over: answered, or lost with its connection.
     struct Request {
@@ -43,6 +45,7 @@ public:
         Instant sent;
         bool parked{false};  // At the server, which has it answered and sent again (out.park).
         Duration timeout{};  // Nothing: as all of this client.
+        std::uint64_t end_byte{0};  // Bytes sent up to its end. Only differences are meaningful.
     };
     struct Lost {
         NodeId node;
@@ -72,16 +75,17 @@ public:
     // When will make_ready next do something for a node in backoff; now if it may connect at once.
     Instant retry_at(Env const& env, NodeId node) const;
     // The connection must be ready. Returns the correlation number.
-    // `timeout`: of this request alone; nothing: request_timeout.
+    // `timeout`: of this request alone; nothing: request_timeout. `bytes` count against the
+    // socket's capacity.
     template <class Asking>
     std::int32_t send(Env const& env, NodeId node, Asking&& request, std::uint64_t cookie, Out& out,
-                      Duration timeout = {})
+                      Duration timeout = {}, std::uint64_t bytes = 0)
     {
         // It becomes a message where the engine finds it, not on its way there.
         std::int32_t const correlation = next_correlation_++;
         out.send({node, static_cast<std::uint8_t>(config_.channel)}, correlation,
                  std::forward<Asking>(request));
-        await(env, {node, correlation, cookie, env.now, false, timeout}, out);
+        await(env, {node, correlation, cookie, env.now, false, timeout, bytes}, out);
         return correlation;
     }
     // A request without a response (acks=0): is over as soon as it is handed to the connection.
@@ -167,13 +171,16 @@ private:
     };
     bool has_room(Connection const& connection) const
     {
-        return static_cast<int>(connection.requests.size()) < config_.max_in_flight &&
+        std::vector<Request> const& requests = connection.requests;
+        return static_cast<int>(requests.size()) < config_.max_in_flight &&
+               (requests.empty() ||
+                requests.back().end_byte - requests.front().end_byte <= config_.socket_capacity) &&
                connection.throttled_until == Instant{};
     }
     Connection* find(NodeId node);
     Connection const* find(NodeId node) const;
     Connection& get(NodeId node);
-    void await(Env const& env, Request const& request, Out& out);
+    void await(Env const& env, Request request, Out& out);
     Instant timeout_of(Request const& request) const;
     Instant idle_until(Connection const& connection) const;
     // Of all that are under way there: whose time is over first. There is one.

@@ -29,7 +29,8 @@ NetworkClient::Config network_config(ProducerConfig const& config, Channel chann
             .request_timeout = config.request_timeout,
             .max_in_flight = config.max_in_flight_requests_per_connection,
             .max_idle = config.patience.connections_max_idle,
-            .check_timeout = config.api_versions_timeout};
+            .check_timeout = config.api_versions_timeout,
+            .socket_capacity = config.librdkafka.socket_capacity};
 }
 
 Metadata::Config metadata_config(std::uint32_t client, ProducerConfig const& config)
@@ -276,8 +277,10 @@ void Sender::send(Turn const& at, NodeId node, std::vector<BatchId> const& batch
         request.adds_partitions.value = !transactions_->adds_partitions_itself();
     }
     request.partitions.reserve(batches.size());
+    std::uint64_t bytes = 0;
     for (BatchId const id : batches) {
         ProducerBatch& batch = pool[id];
+        bytes += batch.size_bytes;
         request.partitions.push_back(
             {accumulator_.queues()[batch.queue].partition, batch.freeze(at.client)});
     }
@@ -293,7 +296,7 @@ void Sender::send(Turn const& at, NodeId node, std::vector<BatchId> const& batch
         return;
     }
     requests_.send(network_, at.env, node, std::move(request), asked::Produce{batches, node},
-                   at.out, produce_timeout(at.env.now, at.config));
+                   at.out, produce_timeout(at.env.now, at.config), bytes);
 }
 
 // Fails the batches older than delivery.timeout.ms, whether queued or in flight.

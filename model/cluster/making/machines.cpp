@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "model/base/config/machine_config.h"
+#include "model/base/config/socket_capacity.h"
 #include "model/cluster/process.h"
 #include "model/kafka/machine/client_machine.h"
 #include "model/kafka/machine/machine.h"
@@ -214,6 +215,14 @@ sim::Ref<BrokerConfig> with_limits(sim::Ref<BrokerConfig> const& config, Scenari
 
 // A producer at full speed competes for cores with its sender thread, one thread of each server on
 // the same host, and, unless its JVM is warm, the JIT compiler.
+std::uint64_t socket_capacity_of(KafkaVersion version, Workload const& workload)
+{
+    SocketConfig const sockets =
+        resolve_producer_sockets(version, std::get<ProducerWorkload>(workload.is).config);
+    Sysctl const sysctl = workload.machine ? workload.machine->sysctl : Sysctl{};
+    return socket_capacity(socket_buffer(sockets.send_buffer_bytes, sysctl.wmem_max, 0));
+}
+
 std::optional<sim::Duration> time_of_send(Scenario const& scenario, Workload const& workload,
                                           ProducerConfig const& config, ValueSpec const& value)
 {

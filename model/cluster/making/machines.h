@@ -26,6 +26,8 @@ void assign_machines(Engine& engine, Scenario const& scenario, std::uint64_t see
 // Adds the machine's limits on open files and memory maps to a broker's configuration.
 sim::Ref<BrokerConfig> with_limits(sim::Ref<BrokerConfig> const& config, Scenario const& scenario,
                                    MachineSpec const* machine);
+// The bytes that a producer workload can write to a broker that reads nothing.
+std::uint64_t socket_capacity_of(KafkaVersion version, Workload const& workload);
 // The duration of one send(); nullopt if the producer has neither a machine nor a processing time.
 std::optional<sim::Duration> time_of_send(Scenario const& scenario, Workload const& workload,
                                           ProducerConfig const& config, ValueSpec const& value);

@@ -213,6 +213,8 @@ Process make_client(ClientSetup const& setup, Workload const& workload, std::uin
             config.transactional_id += "-" + std::to_string(index_in_workload);
         if (!workload.is_scripted)
             config.send_call = time_of_send(scenario, workload, config, producer->value);
+        if (config.is_librdkafka)
+            config.librdkafka.socket_capacity = socket_capacity_of(scenario.run.kafka, workload);
         if (!config.is_librdkafka || librdkafka_value(producer->config, Scope::producer,
                                                       "allow.auto.create.topics") == "true")
             config.creates = auto_creation_rules(scenario, workload, producer->topics);

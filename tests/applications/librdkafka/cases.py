@@ -203,6 +203,22 @@ def generate_with_frozen_leader(seed: int) -> Json:
     return scenario
 
 
+def generate_with_stalled_leader(seed: int) -> Json:
+    """A leader waits for a follower, and the requests behind the first may fill the socket."""
+    rng, scenario = random.Random(-seed - 0.03125), generate(seed)
+    scenario["name"] = f"librdkafka-{seed}-stalled-leader"
+    scenario["topics"] = {"orders": {"assignment": {"0": [1, 2, 3]},
+                                     "config": {"max.message.bytes": 50_000}}}
+    scenario["workloads"]["billing"].pop("throwsAt", None)
+    scenario["workloads"]["shop"] |= {
+        "rate": "20/s", "value": {"size": f"{round(100 * 300 ** rng.random())}B"},
+        "librdkafkaConfig": some(rng, {"batch.size": (0.2, [40_000])})}
+    scenario["timeline"] = [{"at": f"{FAULTS_FROM + rng.randrange(5000)}ms", "do": "pause",
+                             "target": f"broker:{rng.randint(2, 3)}",
+                             "for": f"{rng.randint(3, 8)}s"}]
+    return scenario
+
+
 def generate_with_frozen_coordinator(seed: int) -> Json:
     """The group's coordinator, which leads no partition of the topic, outlasts the timeouts."""
     rng, scenario = random.Random(-seed - 0.0625), generate(seed)

@@ -19,6 +19,7 @@ from librdkafka.cases import (
     generate_with_frozen_leader,
     generate_with_limit,
     generate_with_protocol,
+    generate_with_stalled_leader,
 )
 
 CLIENT = Path(__file__).with_name("client.py")
@@ -134,11 +135,14 @@ class Agreement:
 
 CASES = {"librdkafka-sample": Agreement([1, 1021, 3015], 3, 3),
          "librdkafka-agreement": Agreement(list(range(6001, 6041)), 36, 32),
-         "librdkafka-limits-sample": Agreement([7005, 7007, 7009], 3, 1, generate_with_limit),
+         "librdkafka-limits-sample": Agreement([7005, 7007, 7009, 12_016], 4, 2,
+                                               generate_with_limit),
          "librdkafka-limits": Agreement(list(range(8001, 8041)), 38, 26, generate_with_limit),
          "librdkafka-protocols": Agreement(list(range(9201, 9221)), 17, 12,
                                            generate_with_protocol),
          "librdkafka-frozen-leader": Agreement(list(range(10_101, 10_121)), 14, 14,
                                                generate_with_frozen_leader),
+         "librdkafka-stalled-leader": Agreement(list(range(13_001, 13_021)), 18, 16,
+                                                generate_with_stalled_leader),
          "librdkafka-frozen-coordinator": Agreement(list(range(11_201, 11_221)), 14, 16,
                                                     generate_with_frozen_coordinator)}
