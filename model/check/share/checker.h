@@ -24,6 +24,9 @@ namespace odradek::kafka::share_check {
 // The explanation for the unfinished records at the end of a run.
 enum class Backlog : std::uint8_t { none, no_member, in_progress, undecided, stalled };
 
+// How long a leader must stay blocked, with no lock that could free it, before its partition counts
+// as stalled. Our choice: a failed read can be transient, so the members get time to fetch again.
+// This is 20 times the default of fetch.max.wait.ms.
 inline constexpr sim::Duration deadlock_timeout{10'000'000'000};
 
 struct PartitionChecks {

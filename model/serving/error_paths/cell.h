@@ -34,6 +34,9 @@ constexpr bool is_error_response(OperationFault fault)
 
 // The fault lasts until the program gives up.
 constexpr bool is_persistent(OperationFault fault) { return fault <= OperationFault::hangs; }
+
+// Ends a persistent fault before its time limit. Our choice: it bounds the cost of a program that
+// retries without a backoff. One attempt every 120 ms reaches it at the default limit of 6 minutes.
 inline constexpr std::uint64_t max_fault_attempts = 3000;
 
 struct ErrorPathCell {

@@ -9,6 +9,9 @@
 
 namespace odradek::kafka::serving {
 
+// The inputs that are sent at a time to make an operation occur. Our choice: more than one, so that
+// later inputs can move a commit past a failed one, but few, because a program may spend all its
+// retries on each. OperationNames::learn_paths() needs three values to recognize an ID in a path.
 inline constexpr std::uint64_t inputs_per_fault = 3;
 
 // How many rows an operation gets: one for each of its occurrences for an input, or none.
