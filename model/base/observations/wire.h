@@ -28,6 +28,11 @@ struct WireEvent {
     Kind kind{};
     std::uint16_t channel{0};  // At the client.
     sim::Ref<WirePayload> payload;
+
+    bool is_at_client() const
+    {
+        return kind == Kind::connected || kind == Kind::disconnected || kind == Kind::delivered;
+    }
 };
 DESCRIBE(WireEvent, kind, channel, payload)
 

@@ -32,8 +32,17 @@ constexpr bool is_error_response(OperationFault fault)
     return fault == OperationFault::server_busy || fault == OperationFault::server_error;
 }
 
+constexpr bool is_kill(OperationFault fault)
+{
+    return fault == OperationFault::killed_before || fault == OperationFault::killed_after;
+}
+
 // The fault lasts until the program gives up.
-constexpr bool is_persistent(OperationFault fault) { return fault <= OperationFault::hangs; }
+constexpr bool is_persistent(OperationFault fault)
+{
+    return fault == OperationFault::fails || is_error_response(fault) ||
+           fault == OperationFault::hangs;
+}
 
 // Ends a persistent fault before its time limit. Our choice: it bounds the cost of a program that
 // retries without a backoff. One attempt every 120 ms reaches it at the default limit of 6 minutes.

@@ -13,7 +13,7 @@ namespace odradek::kafka::serving {
 inline constexpr char const* kafka_server_name = "Kafka";
 
 struct ProgramOperation {
-    // Decides which faults apply.
+    // Decides which faults apply. An operation that occurs with several kinds counts as the first.
     enum class Kind : std::uint8_t {
         produce,
         unacknowledged_produce,  // acks=0
@@ -26,6 +26,12 @@ struct ProgramOperation {
         service_connection,
         kafka_connection,
     };
+
+    static constexpr bool is_for_kafka(Kind tested)
+    {
+        return tested == Kind::produce || tested == Kind::unacknowledged_produce ||
+               tested == Kind::commit || tested == Kind::kafka_connection;
+    }
 
     // In a transaction of Kafka.
     enum class TransactionRole : std::uint8_t { none, member, commit, abort };
@@ -47,7 +53,11 @@ struct ProgramOperation {
     Rows rows{};
 
     bool is_group_commit() const { return kind == Kind::commit && role == TransactionRole::none; }
-    bool is_connection() const { return kind >= Kind::service_connection; }
+    static constexpr bool is_connection(Kind tested)
+    {
+        return tested == Kind::service_connection || tested == Kind::kafka_connection;
+    }
+    bool is_connection() const { return is_connection(kind); }
 
     bool is_sql_commit() const { return sql_transaction != 0 && kind == Kind::write; }
 };

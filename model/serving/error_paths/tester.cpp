@@ -35,11 +35,6 @@ constexpr sim::Duration max_wait_for_program = 120_s;
 constexpr sim::Duration further_input_interval = 6_s;
 constexpr sim::Duration parent_recovery_time = 60_s;
 
-bool is_kill(OperationFault fault)
-{
-    return fault == OperationFault::killed_before || fault == OperationFault::killed_after;
-}
-
 // A program that is killed before a connection must start while that server is unreachable.
 bool starts_in_outage(ErrorPathCell const& cell, OperationFaults const& faults)
 {
@@ -216,7 +211,7 @@ void ErrorPathTester::note_idle_parts(TestedSystem const& system)
         idle.push_back(context.names.partition(partition));
     std::set<std::uint32_t> working;
     for (auto const& [key, usage] : faults_.usage())
-        if (usage.kind() < ProgramOperation::Kind::service_connection)
+        if (!ProgramOperation::is_connection(usage.kind()))
             working.insert(usage.clients.begin(), usage.clients.end());
     for (auto const& [client, instance] : system.instances)
         if (context.observer.flows().is_consumer(client) && !working.contains(client) &&

@@ -67,8 +67,7 @@ void ErrorPathTester::count_start_operations()
 {
     start_counts_.clear();
     for (auto const& [key, usage] : faults_.usage())
-        if (usage.order <= warm_up_operations_ && usage.kind() > ProgramOperation::Kind::commit &&
-            usage.kind() != ProgramOperation::Kind::kafka_connection)
+        if (usage.order <= warm_up_operations_ && !ProgramOperation::is_for_kafka(usage.kind()))
             start_counts_[key] = usage.count;
 }
 

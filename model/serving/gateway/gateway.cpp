@@ -346,7 +346,7 @@ void Gateway::translate_observations(World const& world)
             observer_.forward(context(world, {}), std::move(observation));
         else if ((programs_ || registry_) && streams_.on_event(world, *event, observations_))
             continue;
-        else if (event->kind <= WireEvent::Kind::delivered)
+        else if (event->is_at_client())
             on_client_event(world, *event);
         else
             on_broker_event(world, *event);

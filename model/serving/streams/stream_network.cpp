@@ -247,11 +247,9 @@ bool StreamNetwork::on_event(World const& world, WireEvent const& event,
 {
     using Kind = WireEvent::Kind;
     NodeId const node = world.engine.last().node;
-    // Ignores Kafka traffic. The kinds up to `delivered` occur at the connecting side, where the
-    // channel identifies a stream. The others occur at the accepting side, which for a stream is
-    // never a broker.
-    if (event.kind <= Kind::delivered ? event.channel < first_channel
-                                      : !world.roster.client_number(node))
+    // Ignores Kafka traffic. At the connecting side, the channel identifies a stream. The accepting
+    // side of a stream is never a broker.
+    if (event.is_at_client() ? event.channel < first_channel : !world.roster.client_number(node))
         return false;
     if (event.payload) {
         receive(world, static_cast<Segment const&>(*event.payload), observations);

@@ -87,7 +87,7 @@ bool ProgramCluster::collect_outputs()
     for (ExternalOutput& output : outputs) {
         if (output.kind == Kind::frame || output.kind == Kind::closed)
             outputs_.push_back(std::move(output));
-        else if (output.kind >= Kind::stream_accept)
+        else if (output.is_of_stream())
             stream_outputs_.push_back(std::move(output));
         else if (output.kind == Kind::rejected)
             log_rejection(output.connection, output.bytes);

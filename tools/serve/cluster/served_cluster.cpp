@@ -53,7 +53,7 @@ std::vector<kafka::ExternalOutput> ServedCluster::take_outputs()
         return {};
     std::vector<kafka::ExternalOutput> outputs = take_gateway_outputs();
     auto const is_of_stream = [](kafka::ExternalOutput const& output) {
-        return output.kind >= kafka::ExternalOutput::Kind::stream_accept;
+        return output.is_of_stream();
     };
     std::ranges::copy_if(outputs, std::back_inserter(stream_outputs_), is_of_stream);
     std::erase_if(outputs, is_of_stream);

@@ -49,7 +49,8 @@ std::string describe_recorded_input(RecordedInput const& input, std::size_t posi
         text = "sent a request with " + input_excerpt(input->bytes, position);
     else if (input->kind == Kind::open)
         text = fmt::format("connected to broker {}", input->broker.value);
-    else if (input->kind >= Kind::peer_certificate && input->kind <= Kind::tls_abandoned)
+    else if (input->kind == Kind::peer_certificate || input->kind == Kind::protocol_error ||
+             input->kind == Kind::tls_abandoned)
         text = "ended a TLS handshake";
     else if (input->kind == Kind::stream_data)
         text = "sent another program " + input_excerpt(input->bytes, position);

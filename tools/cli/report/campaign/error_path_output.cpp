@@ -170,7 +170,7 @@ std::string cell_legend(ErrorPathTable const& table)
         add("FAIL+", "It failed after the faults of other cells, but passes alone.");
     auto const dependent_kills = std::ranges::count_if(table.cells, [](JudgedCell const& cell) {
         return cell.result == CellResult::dependent && !cell.operation.contains(" connection") &&
-               cell.fault >= kafka::OperationFault::killed_before;
+               kafka::is_kill(cell.fault);
     });
     if (dependent_kills != 0)
         add("same", "Not run: this kill prevents work that an earlier kill has already lost.");

@@ -235,9 +235,10 @@ std::pair<std::string, std::string> finding_group(kafka::ErrorPathCell const& ce
 {
     if (kafka::serving::is_at_start(cell))
         return {cell.program, cell.server + " at start"};
-    if (cell.fault >= kafka::OperationFault::killed_before)
+    if (kafka::is_kill(cell.fault))
         return {cell.program, cell.operation.ends_with(" connection") ? cell.name() : ""};
-    if (cell.fault >= kafka::OperationFault::leader_lost)
+    if (cell.fault == kafka::OperationFault::leader_lost ||
+        cell.fault == kafka::OperationFault::stopped)
         return {cell.program, cell.fault_name()};
     if (is_waiting(cell))
         return {cell.program, cell.server + " hangs"};
