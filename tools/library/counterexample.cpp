@@ -4,9 +4,11 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/analysis/shrink/written_out.h"
 #include "tools/cli/runner/shrinking/shrinking.h"
+#include "tools/library/library_access.h"
 #include "tools/library/simulation_state.h"
 
 namespace odradek {
@@ -123,13 +125,14 @@ void Counterexample::save(std::string const& path) const { write_scenario_file(p
 
 std::string Counterexample::text() const
 {
-    // The run's heading is replaced, because a test framework's summary has only the first line.
-    std::string findings = shrunk.text();
-    findings.erase(0, findings.find_first_not_of(' ', findings.find('\n') + 1));
-    std::string text = fmt::format(
-        "{}: {}  original seed: {}, for the scenario {}\n",
-        shrunk.verdict == Verdict::violated ? "VIOLATED" : "inconclusive",
-        findings.empty() ? "the run does not pass\n" : findings, original.seed, original.scenario);
+    // The first finding follows the verdict, because a test framework's summary has only one line.
+    std::vector<std::string> lines = failure_lines(shrunk);
+    if (lines.empty())
+        lines.emplace_back("the run does not pass");
+    std::string text =
+        fmt::format("{}: {}\n  original seed: {}, for the scenario {}\n",
+                    shrunk.verdict == Verdict::violated ? "VIOLATED" : "inconclusive",
+                    fmt::join(lines, "\n  "), original.seed, original.scenario);
     if (shrunk.digest != original.digest)
         text += fmt::format("  shrunk seed: {}, for the scenario that save() writes; the lines "
                             "above describe that run\n",

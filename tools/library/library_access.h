@@ -25,6 +25,9 @@ struct LibraryAccess {
 // Finds and accepts the causes of a failure by repeating `run`, unless its scenario is null.
 Run public_run(kafka::explain::FailedRun const& which, kafka::RunResult& result);
 
+// The findings and the repeat command, without a heading. Only evidence and causes are indented.
+std::vector<std::string> failure_lines(Run const& run);
+
 // Makes all runs of one call inconclusive if a step or a `sometimes` took effect in none of them.
 void doubt_unreached(std::span<kafka::Findings const> findings, std::span<Run> runs);
 

@@ -102,6 +102,28 @@ void doubt_unreached(std::span<kafka::Findings const> findings, std::span<Run> r
         }
 }
 
+std::vector<std::string> failure_lines(Run const& run)
+{
+    std::vector<std::string> lines;
+    for (Violation const& violation : run.violations) {
+        if (violation.expected)
+            continue;
+        lines.push_back(fmt::format("{}: {}", violation.law, violation.what));
+        for (std::string const& fact : violation.because)
+            lines.push_back("  " + fact);
+        if (!violation.cause.empty())
+            lines.push_back(
+                fmt::format("  cause: {} ({})", violation.cause, violation.cause_category));
+    }
+    for (Notice const& notice : run.notices)
+        if (notice.untried && !notice.expected)
+            lines.push_back(notice.what);
+    lines.insert(lines.end(), run.unmet.begin(), run.unmet.end());
+    if (!run.repeat.empty())
+        lines.push_back("repeat: " + run.repeat);
+    return lines;
+}
+
 std::string Run::text() const
 {
     std::string text =
@@ -109,21 +131,9 @@ std::string Run::text() const
                     held()                         ? "passed"
                     : verdict == Verdict::violated ? "VIOLATED"
                                                    : "inconclusive");
-    for (Violation const& violation : violations) {
-        if (violation.expected)
-            continue;
-        text += fmt::format("  {}: {}\n", violation.law, violation.what);
-        for (std::string const& fact : violation.because)
-            text += fmt::format("    {}\n", fact);
-        if (!violation.cause.empty())
-            text += fmt::format("    cause: {} ({})\n", violation.cause, violation.cause_category);
-    }
-    for (Notice const& notice : notices)
-        if (notice.untried && !notice.expected)
-            text += fmt::format("  {}\n", notice.what);
-    for (std::string const& missing : unmet)
-        text += fmt::format("  {}\n", missing);
-    return repeat.empty() ? text : text + fmt::format("  repeat: {}\n", repeat);
+    for (std::string const& line : failure_lines(*this))
+        text += fmt::format("  {}\n", line);
+    return text;
 }
 
 Scenario Scenario::from_file(std::string const& path, std::vector<std::string> settings)
