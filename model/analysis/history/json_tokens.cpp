@@ -15,8 +15,10 @@ namespace {
 
 constexpr std::size_t max_history_depth = 100;
 constexpr std::string_view json_blanks = " \t\r\n";
+constexpr int json_number_overflow_id = 406;  // nlohmann's json.exception.out_of_range.406
 
-bool begins_json_number(char c) { return c == '-' || (c >= '0' && c <= '9'); }
+bool is_json_digit(char c) { return c >= '0' && c <= '9'; }
+bool begins_json_number(char c) { return c == '-' || is_json_digit(c); }
 
 // The letters at `at`, cut to a length that suits a message.
 std::string_view json_word_at(std::string_view line, std::size_t at)
@@ -100,8 +102,10 @@ public:
         if (offending >= line_.size())
             throw Malformed{line_.size(), "the line ends in the middle of the operation", {}, true};
         std::size_t const at = std::min(next_start(), offending);
-        std::string_view const problem = error.what();
-        if (line_[at] == '"' && problem.contains("- invalid string")) {
+        // A valid token in the wrong place is read to its end. An invalid one is read only up to
+        // the offending character.
+        std::string_view const token = line_.substr(at, offending + 1 - at);
+        if (line_[at] == '"' && !nlohmann::json::accept(token)) {
             if (static_cast<unsigned char>(line_[offending]) < ' ')
                 throw Malformed{offending, "the string contains an unescaped control character",
                                 "escape the character, for example \\t or \\u0009 for a tab"};
@@ -109,9 +113,9 @@ public:
                             "write \\\\ for a literal backslash; \\u needs four hexadecimal "
                             "digits, and a surrogate needs its pair"};
         }
-        if (begins_json_number(line_[at]) && problem.contains("- invalid number"))
+        if (begins_json_number(line_[at]) && !is_json_digit(token.back()))
             throw Malformed{offending, "invalid number: expected a digit"};
-        if (begins_json_number(line_[at]) && problem.contains("number overflow"))
+        if (error.id == json_number_overflow_id)
             throw Malformed{at, "the number is too large"};
         std::string const found = describe_json_token(line_, at);
         if (std::string_view const word = json_word_at(line_, at);
@@ -163,8 +167,7 @@ private:
     bool add_number()
     {
         auto const end = static_cast<std::size_t>(read_ - line_.data());
-        return add_token(
-            end == line_.size() && line_.back() >= '0' && line_.back() <= '9' ? end : end - 1);
+        return add_token(end == line_.size() && is_json_digit(line_.back()) ? end : end - 1);
     }
     bool add_string(std::string const& value)
     {

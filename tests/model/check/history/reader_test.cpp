@@ -199,6 +199,10 @@ TEST_CASE("what is wrong is said with its place and what would be right")
              Row{R"({"a":[1,,2]})", "1:9 error: found ',', but expected a value"},
              Row{R"({"a":"C:\x"})", "1:9 error: invalid escape sequence; write \\\\ for a"},
              Row{R"({"a":1e999})", "1:6 error: the number is too large"},
+             Row{R"({"a":1.x})", "1:8 error: invalid number: expected a digit"},
+             Row{R"({"a":1 2})", "1:8 error: found a number, but expected ',' or '}'"},
+             Row{R"({"a":1 "b"})", "1:8 error: found a string, but expected ',' or '}'"},
+             Row{R"({"a":"\u12"})", "1:7 error: invalid escape sequence"},
          }) {
         CAPTURE(row.line);
         std::string const said = read(std::string{row.line} + "\n").said;
