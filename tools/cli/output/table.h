@@ -80,7 +80,7 @@ std::string table_text(Table const& table);
 std::string table_markdown(Table const& table);
 // Keys and plain numbers: times in us, and shares as fractions.
 std::string table_csv(Table const& table);
-// The report format (tools/manual/reference/results.md): names, units and scaled values.
+// The report format (tools/cli/report/README.md): names, units and scaled values.
 nlohmann::ordered_json table_json(Table const& table);
 // One row with the keys and values of the CSV output. Empty cells are omitted.
 nlohmann::ordered_json table_row_json(Table const& table, TableRow const& row);

@@ -1,5 +1,5 @@
 // A run as plain values, from which all report formats are written. The JSON report has the same
-// structure, and tools/manual/reference/results.md documents its fields.
+// structure, and README.md in this folder documents its fields.
 #pragma once
 
 #include <compare>

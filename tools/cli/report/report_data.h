@@ -1,4 +1,4 @@
-// The contents of any report, and their JSON form. tools/manual/reference/results.md describes the
+// The contents of any report, and their JSON form. README.md in this folder describes the
 // schema, "odradek/report/1".
 #pragma once
 

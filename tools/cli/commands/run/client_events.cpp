@@ -1,6 +1,6 @@
 // `run --client-events FILE`: what the clients did and were told, one JSON object per line. The
 // events come straight from the observations, so a program that reads them is independent of the
-// checkers. tools/manual/reference/results.md describes the format.
+// checkers. README.md in this folder describes the format.
 #include <cstdint>
 #include <string_view>
 #include <utility>

@@ -1,5 +1,5 @@
-// The data of a report, `odradek/report/1`, as the manual describes it. Times are microseconds
-// of the run. A list over time is sorted, and each of its values holds until the next.
+// The data of a report, `odradek/report/1`, as ../../README.md describes it. Times are
+// microseconds of the run. A list over time is sorted, and each of its values holds until the next.
 
 export type Time = number;
 /** An index into the list of processes, partitions or steps. */
