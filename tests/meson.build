@@ -101,6 +101,16 @@ test('assess_decision',
   suite: 'tools',
 )
 
+test('tools/findings',
+  executable('findings_tests', 'tools/findings_test.cpp',
+    '../tools/assess/findings/recurrence.cpp',
+    link_whole: test_main,
+    dependencies: [model_dep, doctest_dep],
+    override_options: test_options,
+  ),
+  suite: 'tools',
+)
+
 if allocator_dep.found()
   test('block_cache',
     executable('block_cache_tests', 'block_cache_test.cpp',

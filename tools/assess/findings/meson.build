@@ -1,1 +1,2 @@
-sources += files('finding_folder.cpp', 'result_output.cpp', 'scenario_edits.cpp')
+sources += files('finding_folder.cpp', 'recurrence.cpp', 'result_output.cpp',
+  'scenario_edits.cpp')

@@ -1,6 +1,8 @@
 // How often a finding recurs, and when it counts as rare.
 #pragma once
 
+#include <string>
+
 namespace odradek::cli {
 
 // Our choice: a finding is rare below 1 hit in this many runs. No cluster is free of Kafka's own
@@ -17,5 +19,9 @@ struct Recurrence {
     bool is_rare() const { return runs >= runs_for_rarity && hits * rare_one_in < runs; }
     bool is_frequent() const { return 2 * hits >= runs; }  // In at least half of the runs.
 };
+
+std::string share_text(Recurrence const& found);  // "3 of 12", or "none of 12"
+// "3 of 200 random timings", or "too rare for 200 random timings"
+std::string timings_text(Recurrence const& found);
 
 }  // namespace odradek::cli

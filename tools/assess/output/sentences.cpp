@@ -32,12 +32,6 @@ std::string delay_range(Cell const& cell)
     return (least == most ? most : least + "-" + most) + " s";
 }
 
-std::string share_text(Recurrence const& found)
-{
-    return fmt::format("{} of {}", found.hits == 0 ? "none" : std::to_string(found.hits),
-                       found.runs);
-}
-
 std::string races_text(Assessment const& result, std::size_t row)
 {
     std::size_t found = 0;
@@ -48,10 +42,8 @@ std::string races_text(Assessment const& result, std::size_t row)
             most = finding.recurrence;
     if (found == 0)
         return fmt::format("nothing new in {}", counted(result.rows[row].runs, "run"));
-    return most.hits == 0
-               ? fmt::format("{} found; too rare for {} random timings", found, most.runs)
-               : fmt::format("{} found; {}in {} random timings", found,
-                             found > 1 ? "the likeliest " : "", share_text(most));
+    char const* const lead = found > 1 ? "the likeliest in " : "in ";
+    return fmt::format("{} found; {}{}", found, most.hits == 0 ? "" : lead, timings_text(most));
 }
 
 std::string changes_text(Output const& output, std::vector<SafeSetting> const& changes)
@@ -214,10 +206,9 @@ std::string finding_sentence(Finding const& finding)
     if (failure.severity != Severity::race)
         return fmt::format("{} in {} runs of \"{}\"", finding.harm.what, share_text(found),
                            failure.title);
-    return found.hits == 0 ? fmt::format("{} in a race that is too rare for {} random timings",
-                                         finding.harm.what, found.runs)
-                           : fmt::format("{} in {} random timings of a race", finding.harm.what,
-                                         share_text(found));
+    return found.hits == 0
+               ? fmt::format("{} in a race that is {}", finding.harm.what, timings_text(found))
+               : fmt::format("{} in {} of a race", finding.harm.what, timings_text(found));
 }
 
 std::string accept_value(Harm const& harm)

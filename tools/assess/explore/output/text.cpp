@@ -183,10 +183,8 @@ std::string confirmation_line(Finding const& finding)
 
 std::string recurrence_text(Finding const& finding)
 {
-    auto const [hits, runs] = finding.recurrence;
-    if (runs != 0)
-        return fmt::format("{} {} random timings",
-                           hits == 0 ? "none in" : fmt::format("{} of", hits), runs);
+    if (finding.recurrence.runs != 0)
+        return timings_text(finding.recurrence);
     if (finding.faults.empty())
         return "it needs no fault";
     return finding.is_searched() ? "not measured"
