@@ -8,8 +8,31 @@
 
 #include "tools/assess/findings/recurrence.h"
 #include "tools/assess/findings/remedy_search.h"
+#include "tools/assess/findings/worst_findings.h"
 
 namespace odradek::tests::findings {
+
+namespace {
+
+using Kind = kafka::FindingKind;
+
+kafka::Finding violation(Kind kind, std::string name, std::string cause)
+{
+    kafka::Finding finding(kind, kafka::Finding::Source::violation, std::move(name), "");
+    finding.partition = "orders-0";
+    finding.cause = std::move(cause);
+    return finding;
+}
+
+std::string names_of(kafka::Findings const& all)
+{
+    std::string names;
+    for (kafka::Finding const& finding : all)
+        names += (names.empty() ? "" : " ") + finding.name;
+    return names;
+}
+
+}  // namespace
 
 TEST_CASE("a finding is rare only after enough runs")
 {
@@ -36,6 +59,34 @@ TEST_CASE("a remedy is the first cure, without the changes that it does not need
     CHECK(cli::first_cure(std::array{ChangeSet{0}, ChangeSet{1, 2, 3}, ChangeSet{4}}, cures) ==
           ChangeSet{2});
     CHECK(cli::first_cure(std::array{ChangeSet{0}, ChangeSet{1, 3}}, cures).empty());
+}
+
+TEST_CASE("a loss hides only the violations of its own cause")
+{
+    CHECK(names_of(cli::without_effects({violation(Kind::guarantee, "hw-regress", "acks-1"),
+                                         violation(Kind::guarantee, "txn-atomic", ""),
+                                         violation(Kind::duplicates, "duplicate", "other"),
+                                         violation(Kind::lost, "lost-write", "acks-1")})) ==
+          "lost-write duplicate txn-atomic");
+}
+
+TEST_CASE("an allowed finding hides no failure")
+{
+    kafka::Finding loss = violation(Kind::lost, "lost-write", "acks-1");
+    loss.allow();
+    CHECK(names_of(cli::without_effects({loss, violation(Kind::guarantee, "hw-regress",
+                                                         "acks-1")})) == "lost-write hw-regress");
+}
+
+TEST_CASE("a hidden finding hides no other")
+{
+    auto const is_next = [](kafka::Finding const& finding, kafka::Finding const& worse) {
+        return finding.cause == worse.name;
+    };
+    CHECK(names_of(cli::without_effects({violation(Kind::lost, "a", ""),
+                                         violation(Kind::duplicates, "b", "a"),
+                                         violation(Kind::guarantee, "c", "b")},
+                                        is_next)) == "a c");
 }
 
 }  // namespace odradek::tests::findings

@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <map>
 #include <string_view>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/catalog/laws.h"
+#include "tools/assess/findings/worst_findings.h"
 
 namespace odradek::cli::assess {
 
@@ -172,13 +174,7 @@ kafka::Findings distinct_harms(kafka::Findings const& counted)
         }
         harms.push_back(harm_of(finding));
     }
-    std::ranges::stable_sort(harms, {}, &Harm::kind);
-    kafka::Findings kept;
-    for (Harm const& harm : harms)
-        if (std::ranges::none_of(kept,
-                                 [&](Harm const& worse) { return follows_from(harm, worse); }))
-            kept.push_back(harm);
-    return kept;
+    return without_effects(std::move(harms));
 }
 
 std::string harm_name(Harm const& harm)

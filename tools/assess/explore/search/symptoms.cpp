@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <tuple>
 
 #include <fmt/format.h>
@@ -10,6 +11,7 @@
 
 #include "tools/assess/explore/space/baseline.h"
 #include "tools/assess/explore/space/reduction.h"
+#include "tools/assess/findings/worst_findings.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/runner/results/findings/run_findings.h"
 #include "tools/cli/runner/results/violation_causes.h"
@@ -54,6 +56,13 @@ void copy_cause(kafka::Finding const& from, kafka::Finding& to)
     to.cause = from.attribution ? from.cause : "";
 }
 
+// Without a cause, a violation is taken for an effect of any loss.
+bool is_effect_of_loss(kafka::Finding const& symptom, kafka::Finding const& loss)
+{
+    return symptom.kind == kafka::FindingKind::guarantee && loss.kind == kafka::FindingKind::lost &&
+           (symptom.cause.empty() || follows_from(symptom, loss));
+}
+
 // One symptom for each category and cause.
 kafka::Findings violation_symptoms(kafka::Findings const& findings, std::uint64_t lost,
                                    std::set<std::string> const& topics)
@@ -96,16 +105,8 @@ kafka::Findings violation_symptoms(kafka::Findings const& findings, std::uint64_
             copy_cause(found, symptom);
         }
     }
-    kafka::Findings symptoms;
-    for (auto const& [key, symptom] : groups)
-        // The losses come first. Without a cause, a violation is taken for an effect of any loss.
-        if (symptom.kind != Kind::guarantee ||
-            std::ranges::none_of(symptoms, [&](kafka::Finding const& loss) {
-                return loss.kind == Kind::lost &&
-                       (symptom.cause.empty() || follows_from(symptom, loss));
-            }))
-            symptoms.push_back(symptom);
-    return symptoms;
+    return without_effects(std::ranges::to<kafka::Findings>(std::views::values(groups)),
+                           is_effect_of_loss);
 }
 
 void add_failed_sends(kafka::Findings& symptoms, kafka::Findings const& findings, OutageLimit limit)
