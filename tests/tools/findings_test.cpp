@@ -6,6 +6,7 @@
 
 #include <doctest/doctest.h>
 
+#include "tools/assess/findings/conclusion.h"
 #include "tools/assess/findings/recurrence.h"
 #include "tools/assess/findings/remedy_search.h"
 #include "tools/assess/findings/worst_findings.h"
@@ -87,6 +88,21 @@ TEST_CASE("a hidden finding hides no other")
                                          violation(Kind::duplicates, "b", "a"),
                                          violation(Kind::guarantee, "c", "b")},
                                         is_next)) == "a c");
+}
+
+TEST_CASE("only complete work without a failure passes")
+{
+    using cli::Conclusion;
+    using cli::ExitCode;
+    CHECK(Conclusion{.is_complete = true}.exit_code() == ExitCode::held);
+    CHECK(Conclusion{}.exit_code() == ExitCode::inconclusive);
+    CHECK(Conclusion{.has_internal_error = true, .is_complete = true}.exit_code() ==
+          ExitCode::internal);
+    CHECK(Conclusion{.has_failure = true, .has_internal_error = true}.exit_code() ==
+          ExitCode::violated);
+    CHECK(Conclusion{.has_failure = true, .is_complete = true}.exit_code() == ExitCode::violated);
+    CHECK(Conclusion{.is_interrupted = true, .has_failure = true}.exit_code() ==
+          ExitCode::interrupted);
 }
 
 }  // namespace odradek::tests::findings

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "tools/assess/findings/conclusion.h"
 #include "tools/assess/headroom/margins.h"
 #include "tools/assess/headroom/regressions.h"
 #include "tools/assess/verdict/precautions.h"
@@ -200,19 +201,19 @@ std::vector<std::string> Assessment::open_doubts() const
 
 ExitCode Assessment::exit_code() const
 {
-    if (interrupted_flag())
-        return ExitCode::interrupted;
-    if (lacks_headroom() ||
-        std::ranges::any_of(findings, [&](Finding const& finding) { return fails(finding); }))
-        return ExitCode::violated;
-    if (internal_error)
-        return ExitCode::internal;
+    bool const has_failure =
+        lacks_headroom() ||
+        std::ranges::any_of(findings, [&](Finding const& finding) { return fails(finding); });
     bool const has_doubt =
         !open_doubts().empty() ||
         std::ranges::count(findings, Status::undecided, &Finding::status) != 0 ||
         std::ranges::any_of(rows, [](Row const& row) { return !row.gap.empty(); }) ||
         (std::ranges::none_of(rows, &Row::runs) && std::ranges::none_of(headroom, is_tested));
-    return has_doubt || is_stopped ? ExitCode::inconclusive : ExitCode::held;
+    return Conclusion{.is_interrupted = interrupted_flag(),
+                      .has_failure = has_failure,
+                      .has_internal_error = internal_error.has_value(),
+                      .is_complete = !has_doubt && !is_stopped}
+        .exit_code();
 }
 
 Assessment run_assessment(kafka::Scenario file, AssessOptions options, Workers& workers)

@@ -13,7 +13,7 @@ namespace odradek::cli::explore {
 std::string exploration_junit(Exploration const& all)
 {
     using Status = JunitCase::Status;
-    bool const complete = all.gaps.empty() && all.faults_covered() == all.context.max_faults;
+    bool const complete = all.is_complete();
     Status const unless_failed = complete ? Status::passed : Status::skipped;
     std::vector<JunitCase> cases;
     for (CategoryName const& name : categories) {

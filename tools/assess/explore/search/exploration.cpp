@@ -21,6 +21,7 @@
 #include "tools/assess/explore/search/remedies.h"
 #include "tools/assess/explore/search/setting_cause.h"
 #include "tools/assess/explore/space/reduction.h"
+#include "tools/assess/findings/conclusion.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/runner/results/violation_causes.h"
@@ -464,15 +465,17 @@ std::size_t Exploration::partitions_of(Finding const& finding) const
     return count;
 }
 
+bool Exploration::is_complete() const
+{
+    return gaps.empty() && faults_covered() == context.max_faults;
+}
+
 ExitCode Exploration::exit_code() const
 {
-    if (interrupted_flag())
-        return ExitCode::interrupted;
-    for (Finding const& finding : findings)
-        if (finding.is_failure())
-            return ExitCode::violated;
-    return gaps.empty() && faults_covered() == context.max_faults ? ExitCode::held
-                                                                  : ExitCode::inconclusive;
+    return Conclusion{.is_interrupted = interrupted_flag(),
+                      .has_failure = std::ranges::any_of(findings, &Finding::is_failure),
+                      .is_complete = is_complete()}
+        .exit_code();
 }
 
 void run_exploration(Exploration& all)

@@ -86,6 +86,7 @@ struct Exploration {
     bool loses_records(RunRecord const& run) const;
     std::set<std::string> topics_of(Finding const& finding) const;
     std::size_t partitions_of(Finding const& finding) const;
+    bool is_complete() const;
     ExitCode exit_code() const;
 };
 
