@@ -16,6 +16,7 @@
 #include "tools/assess/output/sentences.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/results/violation_causes.h"
 #include "tools/import/input/input_error.h"
 
 namespace odradek::cli::assess {
@@ -126,7 +127,7 @@ std::set<std::string> deciding_pointers(Assessment const& result)
                 pointers.insert(change.pointer);
     for (Finding const& finding : result.findings) {
         kafka::explain::Cause const* const cause = cause_of(finding.harm);
-        if (cause != nullptr && cause->kind == kafka::CauseCategory::known_bug)
+        if (cause != nullptr && is_known_bug(*finding.harm.attribution))
             pointers.insert("/run/kafka");
         for (SafeSetting const& setting : finding.settings)
             pointers.insert(setting.pointer);

@@ -130,9 +130,9 @@ std::vector<Finding const*> deciding_findings(Assessment const& result, std::siz
         if (finding.row == row && (found.empty() || found.front()->status == finding.status))
             found.push_back(&finding);
     std::stable_partition(found.begin(), found.end(), [](Finding const* finding) {
-        kafka::explain::Cause const* const cause = cause_of(finding->harm);
-        return cause == nullptr || cause->kind != kafka::CauseCategory::known_bug ||
-               finding->harm.kind == kafka::FindingKind::lost;
+        Harm const& harm = finding->harm;
+        return !harm.attribution || !is_known_bug(*harm.attribution) ||
+               harm.kind == kafka::FindingKind::lost;
     });
     return found;
 }

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "model/base/words/listed.h"
 #include "model/scenario/extensions.h"
 #include "sim/trace/one_line.h"
 #include "tools/assess/explore/space/features.h"
@@ -38,11 +39,8 @@ std::string bullet_section(std::string const& title, std::vector<std::string> co
 std::string abridged_topics(std::set<std::string> const& topics)
 {
     constexpr std::size_t shown = 5;
-    std::vector<std::string> names{topics.begin(), topics.end()};
-    names.resize(std::min(names.size(), shown));
-    return fmt::format("{}{}", fmt::join(names, ", "),
-                       topics.size() > shown ? fmt::format(" and {} more", topics.size() - shown)
-                                             : "");
+    return kafka::words::listed(std::vector<std::string>(topics.begin(), topics.end()), shown,
+                                ", ");
 }
 
 bool ignores_partial_cut_outages(Context const& context)
