@@ -101,8 +101,8 @@ test('assess_decision',
   suite: 'tools',
 )
 
-test('tools/findings',
-  executable('findings_tests', 'tools/findings_test.cpp',
+test('tools/assess/findings',
+  executable('findings_tests', 'tools/assess/findings_test.cpp',
     '../tools/assess/findings/recurrence.cpp',
     link_whole: test_main,
     dependencies: [model_dep, doctest_dep],
