@@ -241,6 +241,8 @@ public:
         // A change is validated when it is requested. A restarted broker validates it again,
         // against its static configuration, and may then apply none of it (KAFKA-20890). ZooKeeper
         // mode has no such validation at startup.
+        // Unlike Kafka, which then still applies the number of network threads, and validates
+        // against the broker's metadata snapshot if one was written after the change.
         if (std::string const objection = reconfiguration_error(version, broker.server_, merged);
             !objection.empty() && !broker.config_.zookeeper) {
             out.note(words::NotReconfigured{objection});

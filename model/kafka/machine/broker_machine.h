@@ -7,10 +7,8 @@
 // Unlike Kafka: the num.replica.fetchers threads of one leader share a single fetch, and append its
 // partitions in parallel.
 //
-// Unlike Kafka: a replica fetcher that runs out of memory receives its data one second later. If a
-// restarted broker rejects its dynamic configuration (KAFKA-20890), Kafka still applies the number
-// of network threads, and validates against the broker's metadata snapshot if one was written after
-// the change. The model does neither.
+// Unlike Kafka: a replica fetcher that runs out of memory keeps the response, and receives it one
+// second after the garbage collector's pause.
 #pragma once
 
 #include <cstddef>
