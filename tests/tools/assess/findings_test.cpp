@@ -48,6 +48,7 @@ TEST_CASE("a recurrence names its runs, even without a hit")
     CHECK(cli::share_text({3, 12}) == "3 of 12");
     CHECK(cli::share_text({0, 12}) == "none of 12");
     CHECK(cli::timings_text({3, 200}) == "3 of 200 random timings");
+    CHECK(cli::timings_text({}) == "not measured");
     CHECK(cli::timings_text({0, 200}) == "too rare for 200 random timings");
 }
 

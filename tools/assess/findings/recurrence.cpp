@@ -12,6 +12,8 @@ std::string share_text(Recurrence const& found)
 
 std::string timings_text(Recurrence const& found)
 {
+    if (found.runs == 0)
+        return "not measured";
     return found.hits == 0 ? fmt::format("too rare for {} random timings", found.runs)
                            : share_text(found) + " random timings";
 }

@@ -21,7 +21,7 @@ struct Recurrence {
 };
 
 std::string share_text(Recurrence const& found);  // "3 of 12", or "none of 12"
-// "3 of 200 random timings", or "too rare for 200 random timings"
+// "3 of 200 random timings", "too rare for 200 random timings", or "not measured"
 std::string timings_text(Recurrence const& found);
 
 }  // namespace odradek::cli

@@ -37,9 +37,12 @@ std::string races_text(Assessment const& result, std::size_t row)
     std::size_t found = 0;
     Recurrence most;
     for (Finding const& finding : result.findings)
-        if (finding.row == row && (++found == 1 || finding.recurrence.hits * most.runs >
-                                                       most.hits * finding.recurrence.runs))
-            most = finding.recurrence;
+        if (finding.row == row) {
+            ++found;
+            Recurrence const own = finding.recurrence;
+            if (most.runs == 0 || own.hits * most.runs > most.hits * own.runs)
+                most = own;
+        }
     if (found == 0)
         return fmt::format("nothing new in {}", counted(result.rows[row].runs, "run"));
     char const* const lead = found > 1 ? "the likeliest in " : "in ";

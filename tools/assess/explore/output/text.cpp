@@ -185,7 +185,7 @@ std::string recurrence_text(Finding const& finding)
         return timings_text(finding.recurrence);
     if (finding.faults.empty())
         return "it needs no fault";
-    return finding.is_searched() ? "not measured"
+    return finding.is_searched() ? timings_text(finding.recurrence)
                                  : "not measured, because only the full scenario has shown it";
 }
 
