@@ -1,6 +1,7 @@
 #include "model/causes/deletion_incidents.h"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 #include <utility>
 
@@ -135,12 +136,16 @@ Incident DeletionIncidents::rewind_incident(sim::Instant time, TopicPartition id
 void DeletionIncidents::on_rewound_leader(sim::Instant time, BecameLeader const& leader)
 {
     Incident incident = rewind_incident(time, leader.partition, leader.broker, leader.log_end);
-    incident.first_lost = leader.log_end;
-    incident.affects = [end = partitions_[leader.partition].replicas[leader.broker].restored_end](
+    incident.affects = [begin = leader.log_end,
+                        end = partitions_[leader.partition].replicas[leader.broker].restored_end](
                            CoordinatorScope const&, check::Violation const& violation) {
         return !has_trait(violation.name, Law::missing_record) ||
-               (violation.subject.offset && violation.subject.offset < end);
+               (begin <= violation.subject.offset && violation.subject.offset < end);
     };
+    // LogIncidents has seen this election too, but knows no cause.
+    for (Incident& election : evidence_.incidents)
+        if (!election.cause && election.partition == leader.partition && election.time == time)
+            election.affects = std::not_fn(incident.affects);
     evidence_.incidents.push_back(std::move(incident));
 }
 
