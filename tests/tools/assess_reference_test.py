@@ -187,6 +187,10 @@ class Findings(ReferenceTest):
         result = self.compare(safe, changed(safe, {f"{TOPIC}/min.insync.replicas": 3}), code=1,
                               only="broker-crash")
         self.assertIn("stay blocked", " ".join(result["reference"]["worse"]))
+        # About one run in twelve loses records.
+        result = self.compare(safe, changed(safe, {"/workloads/to-orders/config/acks": "0"}),
+                              code=1, only="broker-crash")
+        self.assertIn("are lost", " ".join(result["reference"]["worse"]))
 
     def test_a_reference_excuses_nothing_with_strict(self) -> None:
         slow = changed(PLAIN, {f"{BROKERS}/broker.session.timeout.ms": 40_000})
