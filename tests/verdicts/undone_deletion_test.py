@@ -18,8 +18,9 @@ def scenario(number: int) -> dict:
     last_write = draw.randint(6500, 9000)
     crash = last_write + draw.randint(1500, 2500)
     restart = crash + draw.choice([300, 1000, 4000, 12_000])
-    timeline = [{"at": f"{crash}ms", "do": "crash", "for": f"{restart - crash}ms",
-                 "target": draw.choice(["broker:2", "broker:3", "broker:[2-3]"])}]
+    timeline: list[dict] = [
+        {"at": f"{crash}ms", "do": "crash", "for": f"{restart - crash}ms",
+         "target": draw.choice(["broker:2", "broker:3", "broker:[2-3]"])}]
     if draw.random() < 0.5:
         timeline.append({"at": f"{restart - 100}ms", "do": draw.choice(["crash", "isolate"]),
                          "target": "broker:1", "for": "15s"})
