@@ -12,6 +12,14 @@
 
 namespace odradek::kafka::explain {
 
+namespace {
+
+constexpr std::string_view broken_by_reused_offsets =
+    "leader-has-committed uncommitted-read hw-regress committed-prefix-agree inconsistent-offsets "
+    "lost-write unseen";
+
+}  // namespace
+
 void DeletionIncidents::Replica::set_start(Offset offset)
 {
     start = offset;
@@ -34,6 +42,9 @@ void DeletionIncidents::see(check::Fact const& fact)
         on_deletion(fact.time, *deletion);
     else if (auto const* compaction = get_if<LogCompacted>(&fact.is))
         on_compaction(fact.time, *compaction);
+    else if (auto const* advance = get_if<HighWatermarkAdvanced>(&fact.is))
+        partitions_[advance->partition].committed =
+            std::max(partitions_[advance->partition].committed, advance->to);
     else if (auto const* fenced = get_if<BrokerFenced>(&fact.is))
         last_fenced_[fenced->broker] = fact.time;
     else if (auto const* failed = get_if<RecordsFailed>(&fact.is); failed && !failed->definite)
@@ -112,7 +123,6 @@ void DeletionIncidents::on_truncation(sim::Instant time, LogTruncated const& tru
     replica.has_rewound = true;
     Incident incident =
         rewind_incident(time, truncation.partition, truncation.broker, truncation.to);
-    incident.invariants = "isr-has-committed";
     incident.until = time;
     evidence_.incidents.push_back(std::move(incident));
 }
@@ -128,19 +138,26 @@ Incident DeletionIncidents::rewind_incident(sim::Instant time, TopicPartition id
                             broker.value, names_.partition(id),
                             partitions_[id].replicas[broker].restored_end->value, end.value),
             .time = time,
-            .invariants = std::string{broken_by_log_loss},
+            .invariants = "isr-has-committed",
             .partition = id};
 }
 
-// The leader reuses offsets, so only records at those offsets can be missed.
+// The leader reuses offsets, which explains only the violations at those offsets.
 void DeletionIncidents::on_rewound_leader(sim::Instant time, BecameLeader const& leader)
 {
+    Offset const end = *partitions_[leader.partition].replicas[leader.broker].restored_end;
     Incident incident = rewind_incident(time, leader.partition, leader.broker, leader.log_end);
-    incident.affects = [begin = leader.log_end,
-                        end = partitions_[leader.partition].replicas[leader.broker].restored_end](
-                           CoordinatorScope const&, check::Violation const& violation) {
-        return !has_trait(violation.name, Law::missing_record) ||
-               (begin <= violation.subject.offset && violation.subject.offset < end);
+    incident.invariants = broken_by_reused_offsets;
+    incident.affects = [begin = leader.log_end, end](CoordinatorScope const&,
+                                                     check::Violation const& violation) {
+        if (!lists_name(broken_by_reused_offsets, violation.name))
+            return false;
+        bool const is_loss = has_trait(violation.name, Law::missing_record);
+        std::optional<Offset> const first = violation.subject.offset;
+        if (!first)
+            return !is_loss;
+        return begin <= *first &&
+               std::cmp_less_equal(is_loss ? violation.count : 1, end.value - first->value);
     };
     // LogIncidents has seen this election too, but knows no cause.
     for (Incident& election : evidence_.incidents)
@@ -171,9 +188,12 @@ void DeletionIncidents::on_leader(sim::Instant time, BecameLeader const& leader)
                   [&](auto const& batch) { return batch.second.end > leader.log_end; });
     partition.leader = leader;
     Replica& replica = partition.replicas[leader.broker];
-    if (replica.has_rewound && replica.restored_end > leader.log_end)
+    // The bug does not explain a leader that also lacks records that were committed later.
+    if (replica.has_rewound && replica.restored_end > leader.log_end &&
+        replica.restored_end >= partition.committed)
         on_rewound_leader(time, leader);
     replica.restored_end.reset();
+    partition.committed = std::min(partition.committed, leader.log_end);
     check_leader(time, leader);
 }
 

@@ -30,7 +30,7 @@ private:
         Offset rebuilt_from{0};   // The log start offset when the producer state was last rebuilt.
         std::optional<MissedDeletion> missed;
         // The log end offset at which a crash undid the deletion of all records. Such a log has no
-        // leader epoch. It is reset when the log grows to that offset, or the replica is elected.
+        // leader epoch. Cleared when the log grows to that offset, or the replica is elected.
         std::optional<Offset> restored_end;
         bool has_rewound{false};  // It has truncated that log.
 
@@ -50,6 +50,7 @@ private:
         // The batches with a record without a key that no cleaner has reached, by base offset.
         std::map<Offset, BatchRef> keyless;
         Epoch epoch{no_epoch};
+        Offset committed{0};
         std::optional<BecameLeader> leader;
     };
 

@@ -73,6 +73,25 @@ TEST_CASE("an undone deletion of a whole log explains its truncation, and the re
                       });
 }
 
+TEST_CASE("an undone deletion explains no record beyond the deleted ones")
+{
+    check_pattern("log-start-written-at-once", {"committed more", "longer loss"},
+                  [](Replay& run, std::string const& change) {
+                      run.commit_ten();
+                      run.raise_log_start(b2, 10);
+                      run.restart(b2, 10, 0);
+                      run.truncate(b2, 10, 4);
+                      if (change == "committed more")
+                          run.commit(b1, 0, 11);
+                      run.lead(b2, 1, 4);
+                      CHECK(run.causes("duplicate") == "");
+                      check::Violation loss{.name = "lost-write", .partition = orders};
+                      loss.subject.offset = Offset{8};
+                      loss.count = change == "longer loss" ? 3 : 2;
+                      return run.causes_of(loss);
+                  });
+}
+
 TEST_CASE("an expired batch explains a duplicate in the next producer epoch")
 {
     check_pattern("expired-batch-bumps-epoch", {"same epoch", "rejected", "expired earlier"},
