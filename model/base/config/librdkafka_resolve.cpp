@@ -7,7 +7,6 @@
 
 #include "model/base/config/fill.h"
 #include "model/base/config/librdkafka.h"
-#include "model/base/config/socket_capacity.h"
 
 namespace odradek::kafka {
 
@@ -180,15 +179,13 @@ ProducerConfig resolve_librdkafka_producer(ConfigMap const& overrides)
     config.metadata_max_idle = sim::Duration::forever();
     config.partitioner_ignore_keys = values.text("partitioner") == "random";
     std::int64_t const messages = values.number("queue.buffering.max.messages");
-    config.librdkafka = {
-        .ack_timeout = values.time("request.timeout.ms"),
-        .queue_max_messages = messages == 0 ? std::numeric_limits<std::int64_t>::max() : messages,
-        .queue_max_bytes = values.number("queue.buffering.max.kbytes") * 1024,
-        .batch_num_messages = values.count("batch.num.messages"),
-        .partitioner = values.text("partitioner"),
-        .sticky_linger = values.time("sticky.partitioning.linger.ms"),
-        .socket_capacity =
-            socket_capacity(static_cast<std::uint64_t>(values.number("socket.send.buffer.bytes")))};
+    config.librdkafka = {.ack_timeout = values.time("request.timeout.ms"),
+                         .queue_max_messages =
+                             messages == 0 ? std::numeric_limits<std::int64_t>::max() : messages,
+                         .queue_max_bytes = values.number("queue.buffering.max.kbytes") * 1024,
+                         .batch_num_messages = values.count("batch.num.messages"),
+                         .partitioner = values.text("partitioner"),
+                         .sticky_linger = values.time("sticky.partitioning.linger.ms")};
     return config;
 }
 

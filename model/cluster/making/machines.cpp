@@ -213,8 +213,6 @@ sim::Ref<BrokerConfig> with_limits(sim::Ref<BrokerConfig> const& config, Scenari
     return limited;
 }
 
-// A producer at full speed competes for cores with its sender thread, one thread of each server on
-// the same host, and, unless its JVM is warm, the JIT compiler.
 std::uint64_t socket_capacity_of(KafkaVersion version, Workload const& workload)
 {
     SocketConfig const sockets =
@@ -223,6 +221,8 @@ std::uint64_t socket_capacity_of(KafkaVersion version, Workload const& workload)
     return socket_capacity(socket_buffer(sockets.send_buffer_bytes, sysctl.wmem_max, 0));
 }
 
+// A producer at full speed competes for cores with its sender thread, one thread of each server on
+// the same host, and, unless its JVM is warm, the JIT compiler.
 std::optional<sim::Duration> time_of_send(Scenario const& scenario, Workload const& workload,
                                           ProducerConfig const& config, ValueSpec const& value)
 {
