@@ -67,7 +67,7 @@ Counts Round::reference_counts(Finding& finding)
 
 void Round::decide_if_new(Finding& finding)
 {
-    // Our choice, once the verdict is known: 12 runs distinguish a harm in 7 of them from none.
+    // Our choice, once the verdict is known: it suffices for 7 harmed runs against none.
     constexpr std::size_t runs_beside_failure = 12;
     bool const is_tolerated = finding.status == Status::tuning || finding.status == Status::shared;
     if (!reference_ ||
@@ -85,7 +85,7 @@ void Round::decide_if_new(Finding& finding)
     if (!decides)
         evidence.max_runs = std::min(all_runs, runs_beside_failure);
     Decision decision = decide_novelty(evidence, reference_counts(finding));
-    // Until one failure is shown to be new, a less frequent one gets more runs.
+    // Until one failure is known to be new, double the runs of an undecided one.
     while (may_lead && decision.status == Status::undecided && evidence.max_runs < all_runs) {
         evidence.max_runs = std::min(all_runs, 2 * evidence.max_runs);
         decision = decide_novelty(evidence, reference_counts(finding));
