@@ -30,8 +30,13 @@ void GroupFigures::see(sim::Instant now, Observation const& fact)
     } else if (auto const* lost = get_if<PartitionsLost>(&fact)) {
         gave_back(now, lost->group, lost->client, lost->partitions);
     } else if (auto const* finished = get_if<ClientFinished>(&fact)) {
-        if (groups_.is_member(finished->client))  // It does not wait for new partitions.
-            groups_.of_client(finished->client).stopped.erase(finished->client);
+        if (!groups_.is_member(finished->client))
+            return;
+        Group& group = groups_.of_client(finished->client);
+        // After a fatal error, it has not revoked its partitions.
+        for (auto& [id, partition] : group.partitions)
+            partition.release(now, finished->client);
+        group.stopped.erase(finished->client);  // It does not wait for new partitions.
     } else if (auto const* change = get_if<PartitionChanged>(&fact)) {
         std::int32_t& count = partition_counts_[change->partition.topic];
         count = std::max(count, change->partition.partition + 1);
