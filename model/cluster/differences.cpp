@@ -332,12 +332,13 @@ private:
                 cluster_.name(node),
                 fmt::format("{} retried its startup where Kafka would exit at {}: {}",
                             cluster_.name(node), to_string(at), reason),
-                has_bounds_over_time()
+                at < run_history_.heal_time && has_bounds_over_time()
                     ? VerdictImpact::doubt(DoubtScope::all,
                                            "start it when ZooKeeper is available and "
                                            "zookeeper.session.timeout.ms has passed")
-                    : VerdictImpact::harmless("Kafka does the same if the broker is started again, "
-                                              "and the step asks for a running broker"));
+                    : VerdictImpact::harmless(
+                          "Kafka does the same if the broker is started again, and the step or "
+                          "the settle phase asks for a running broker"));
     }
 
     void review_timed_out_commits()

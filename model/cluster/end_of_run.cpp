@@ -250,7 +250,7 @@ void Cluster::finish(check::ClusterEnd const& end)
             result_.accounts.push_back(account);
         result_.findings =
             notices_of({parts_->steps, parts_->request_faults, parts_->operators, parts_->incidents,
-                        parts_->saturation, judges(), parts_->figures.limits()},
+                        parts_->saturation, judges(), parts_->figures.limits(), heal_time_},
                        result_, cluster);
     }
     if (auto const server = parts_->incidents.first_out_of_memory())

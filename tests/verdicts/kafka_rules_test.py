@@ -512,6 +512,24 @@ class Differences(Case):
             found = notices(self.result(case, code=code), "model-differs")
             self.assertEqual(len(found), down == 1)
 
+    def test_a_startup_that_the_settle_phase_retries_puts_no_bound_in_doubt(self):
+        for seed in range(12):
+            draw = random.Random(seed)
+            broker, session = draw.randint(1, 3), draw.randint(8, 30)
+            late = 40 - draw.randint(1, 4)  # The session outlasts run.duration.
+            fault = (step(draw.randint(10, 25), "disk-fail", f"directory:{broker}/0", 8),
+                     step(late, "crash", f"broker:{broker}"),
+                     step(late, "power-loss", f"broker:{broker}", 60))[seed % 3]
+            case = with_zookeeper(scenario(fault, config={
+                "log.dirs": "a,b", "zookeeper.session.timeout.ms": session * 1000}))
+            case["run"]["settle"] = "90s"
+            case["expect"] = {"metrics": [{"metric": "brokers.alive", "window": ["5s", "40s"],
+                                           "min": {"min": 2}}]}
+            with self.subTest(seed=seed):
+                self.assertEqual(len(notices(self.result(case), "model-differs")), 1)
+                case["timeline"].insert(0, step(6, "crash", f"broker:{broker}", 1))
+                self.result(case, code=2)
+
 
 if __name__ == "__main__":
     main()

@@ -28,6 +28,7 @@ struct RunHistory {
     Saturation const& saturation;
     check::Judges const& judges;
     TopicLimitFigures const& limits;
+    sim::Instant heal_time;
 };
 // `result` must have its clients, groups and receipts.
 Findings notices_of(RunHistory const& history, RunResult const& result, Situation const& cluster);
