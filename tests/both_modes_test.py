@@ -23,12 +23,18 @@ KNOWN_DIFFERENCES = {
         "a broker reads what was altered before it has threads to compare it with",
     "controller/eligible-though-it-was-removed":
         "the controller is one of the brokers that stand still, and takes no reassignment",
+    "controller/life-that-was-not-meant":
+        "the leader is the controller: it hears of no shutdown, and crashes before a session ends",
+    "controller/proposal-from-before-a-return":
+        "the controller is cut off from the ensemble, and misses the return that triggers a step",
     "directories/flush-fails-at-shutdown":
         "nobody is eligible beside the ISR, and the last of it loses what it has not flushed",
     "directories/stopped-before-it-had-loaded":
         "a leader that nobody has missed goes on in its epoch, though its log has lost its end",
     "replication/ahead-of-an-unclean-leader":
         "a broker that starts while nobody is the controller knows no topic to configure",
+    "replication/epoch-without-a-record":
+        "the controller is the isolated leader, so no client learns of it, and it has no surplus",
     "replication/isr-shrinks-and-nobody-notices":
         "who shuts down is stopped first, and the ISR is written to a slow ensemble afterwards",
     "replication/isr-shrinks-behind-a-slow-follower":
@@ -37,6 +43,8 @@ KNOWN_DIFFERENCES = {
         "a new controller gives leaders their places back after 5 s, before the operator does",
     "replication/power-loss-of-all-replicas":
         "a leader that nobody has missed goes on in its epoch, though its log has lost its end",
+    "replication/truncation-designs":
+        "the partitions are shorter than the shortest session, so no leader changes",
     "transactions/marker-lost-with-its-leader":
         "the controller is the follower that the leader cannot reach, and stays in the ISR",
 }
