@@ -269,6 +269,8 @@ foreach name, args : {
   'events/revoked_and_lost': [files('events/oracle_test.py'), '--seeds=908..908'],
   # Two members own a partition at once.
   'events/two_owners': [files('events/oracle_test.py'), '--seeds=675..676'],
+  # A member stops with a fatal error, and leaves its partitions idle.
+  'events/stopped_member': [files('events/oracle_test.py'), '--seeds=211..211'],
   'events/sweep': [files('events/oracle_test.py'), '--seeds=1..2000', '--jobs=2'],
   'generated/features': [files('generated/generated_test.py'), '--features', '--seeds=1..60'],
   'generated/sample': [files('generated/generated_test.py'), '--seeds=1..30', '--no-pinned'],
