@@ -361,8 +361,9 @@ class Running(Case):
         done = self.exits(2, "run", "never-reached.json", "--seeds", "2")
         self.assertIn("a hundred elections: never-reached.json:8:19: this `sometimes` condition "
                       "was not reached in any of the 2 runs", unwrapped(done.stdout))
-        single = self.exits(2, "run", "never-reached.json").stdout
-        self.assertIn("not reached: a hundred elections", single)
+        for options in (), ("-v",), ("--story",), ("--story", "-v"):
+            single = self.exits(2, "run", "never-reached.json", *options).stdout
+            self.assertIn("  inconclusive  not reached: a hundred elections", single, options)
 
     def test_what_was_set_up_and_did_not_happen_does_not_pass_and_is_said_first(self):
         done = self.exits(2, "run", "refused.json")

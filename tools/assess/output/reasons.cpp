@@ -10,6 +10,7 @@
 
 #include "model/base/words/listed.h"
 #include "tools/assess/output/sentences.h"
+#include "tools/cli/runner/results/violation_causes.h"
 
 namespace odradek::cli::assess {
 
@@ -115,8 +116,7 @@ std::string cause_advice(Assessment const& result, Harm const& harm)
             return other.remedy && other.harm.cause == harm.cause;
         }))
         return "";
-    return fmt::format("{} See `odradek causes {}`{}.",
-                       cause->workaround.empty() ? "" : " To avoid it, " + cause->workaround + ".",
+    return fmt::format("{} See `odradek causes {}`{}.", workaround_sentence(*cause, " "),
                        cause->name, cause->title.empty() ? "" : " (" + cause->title + ")");
 }
 

@@ -38,7 +38,8 @@ std::string variant_line(Report const& report, std::size_t v, std::size_t width,
         line += fmt::format("{:<{}}  ", variant_text(variant), width);
     if (variant.seeds == 1 && runs.size() == 1) {
         std::string const more = remark(*runs.front());
-        return line + word(*runs.front(), paint) + (more.empty() ? "" : "  " + more) + "\n";
+        return line + run_word(report, *runs.front(), paint) + (more.empty() ? "" : "  " + more) +
+               "\n";
     }
     return line + outcomes_text(runs, variant.seeds, paint) + "\n";
 }
@@ -125,6 +126,13 @@ std::string result_header(Report const& report, Paint const& paint)
     text += fmt::format("  {} + {} to settle", sim::to_string(duration),
                         sim::to_string(scenario.run.settle));
     return text + "\n";
+}
+
+std::string run_word(Report const& report, RunRecord const& run, Paint const& paint)
+{
+    return report.sweep->run_count() == 1 && report.code == ExitCode::inconclusive
+               ? word(Outcome::inconclusive, paint)
+               : word(run, paint);
 }
 
 std::string painted_verdict(ExitCode code, Paint const& paint)

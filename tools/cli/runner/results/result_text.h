@@ -13,6 +13,9 @@ namespace odradek::cli {
 std::string result_header(Report const& report, Paint const& paint);
 std::string result_footer(Report const& report, Paint const& paint);
 
+// A run that is alone in its report is not "ok" if it missed a step or condition.
+std::string run_word(Report const& report, RunRecord const& run, Paint const& paint);
+
 // The parts of the last line: "PASS", and "0 violated  360 s virtual, ...".
 std::string painted_verdict(ExitCode code, Paint const& paint);
 std::string totals_text(std::vector<RunRecord const*> const& runs, std::size_t unused_invariants,

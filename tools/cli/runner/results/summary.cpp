@@ -194,9 +194,7 @@ std::string verdict_lines(Report const& report, SummaryRuns const& runs, Paint c
     std::size_t const planned = report.sweep->run_count();
     bool const single = planned == 1 && runs.size() == 1;
     auto const outcome = [&](Paint const& with) {
-        if (single && report.code == ExitCode::inconclusive)
-            return word(Outcome::inconclusive, with);
-        return single ? word(*runs.front(), with) : outcome_counts(runs, planned, with);
+        return single ? run_word(report, *runs.front(), with) : outcome_counts(runs, planned, with);
     };
     std::string const variant =
         report.sweep->variants.size() == 1 ? short_variant_name(report.sweep->variants[0]) : "";
@@ -389,7 +387,7 @@ std::string violation_lines(Report const& report, RunRecord const& run,
     if (in_detail)
         text += screen_lines(4, cause_description(found->cause));
     else if (!violation.is_allowed() && !found->cause.workaround.empty())
-        text += screen_lines(4, "To avoid it, " + found->cause.workaround + ".");
+        text += screen_lines(4, workaround_sentence(found->cause));
     if (std::string const others = other_causes_text(*found); !others.empty())
         text += screen_lines(4, others);
     if (!violation.is_allowed() && can_be_allowed(found->cause))

@@ -80,11 +80,16 @@ std::string cause_title(kafka::explain::Cause const& cause)
            (cause.assumption.empty() ? "" : "; it depends on " + cause.assumption);
 }
 
-std::string cause_description(kafka::explain::Cause const& cause)
+std::string workaround_sentence(kafka::explain::Cause const& cause, char const* separator)
 {
     return cause.workaround.empty()
-               ? cause.summary
-               : fmt::format("{} To avoid it, {}.", cause.summary, cause.workaround);
+               ? ""
+               : fmt::format("{}To avoid it, {}.", separator, cause.workaround);
+}
+
+std::string cause_description(kafka::explain::Cause const& cause)
+{
+    return cause.summary + workaround_sentence(cause, " ");
 }
 
 bool can_be_allowed(kafka::explain::Cause const& cause)

@@ -14,6 +14,8 @@ bool is_known_bug(kafka::explain::Attribution const& found);
 // The name of the cause, with the ticket and the fixed version of a bug.
 std::string cause_title(kafka::explain::Attribution const& found);
 std::string cause_title(kafka::explain::Cause const& cause);
+// Empty if the cause has no workaround; otherwise the sentence, after `separator`.
+std::string workaround_sentence(kafka::explain::Cause const& cause, char const* separator = "");
 std::string cause_description(kafka::explain::Cause const& cause);  // With its workaround.
 // True if `expect.allow` could accept the cause, and does not yet.
 bool can_be_allowed(kafka::explain::Cause const& cause);
