@@ -182,8 +182,11 @@ Sample run_sample(Plan const& plan, RunKey const& key, Setup const& setup, Watch
             }
         }
         finish_run(cluster, {sample.scenario, run.seed}, watch, run);
-        accept_causes(run, {sample.scenario, run.seed});
         is_disturbed = kafka::has_disturbance(cluster.deeds());
+        sample.counts = run.result.records &&
+                        has_injected_faults(cluster, *sample.scenario, initial->timeline.size());
+        made.reset();  // Each of the following runs can need as much memory again.
+        accept_causes(run, {sample.scenario, run.seed});
         if (severity == Severity::own && is_disturbed &&
             std::ranges::any_of(run.result.findings, &kafka::Finding::is_measured))
             control = kafka::run_control(*sample.scenario, sample.scenario->run.duration);
@@ -194,8 +197,6 @@ Sample run_sample(Plan const& plan, RunKey const& key, Setup const& setup, Watch
             for (SymptomLine const& line : answer.lines)
                 sample.symptom.lines.push_back(line.text);
         }
-        sample.counts = run.result.records &&
-                        has_injected_faults(cluster, *sample.scenario, initial->timeline.size());
     });
     if (is_idle)
         return sample;
