@@ -365,6 +365,13 @@ class Running(Case):
             single = self.exits(2, "run", "never-reached.json", *options).stdout
             self.assertIn("  inconclusive  not reached: a hundred elections", single, options)
 
+    def test_an_expected_violation_is_not_given_as_the_reason_for_a_doubt(self):
+        allowed = '--set=/expect={"allow": [{"cause": "acks-1", "because": "a test"}]}'
+        refused = ('--set=/timeline/1={"at": "15s", "do": "add-partitions", '
+                   '"with": {"topic": "orders", "partitions": 1}}')
+        done = self.exits(2, "run", "lossy.json", "--seed=5", allowed, refused)
+        self.assertRegex(done.stdout, r"\n  inconclusive  expected: \w")
+
     def test_what_was_set_up_and_did_not_happen_does_not_pass_and_is_said_first(self):
         done = self.exits(2, "run", "refused.json")
         top = done.stdout[: done.stdout.index("  workload  ")]

@@ -126,8 +126,10 @@ std::string violated_names(Report const& report, SummaryRuns const& runs)
     }
     for (SweepFinding const& finding : report.findings)
         failed.push_back((finding.violates ? "missing required " : "not reached: ") + finding.name);
-    return first_few(failed) + (failed.empty() || expected.empty() ? "" : "; expected: ") +
-           first_few(expected);
+    // After the word "inconclusive", a name without a label would read as its reason.
+    if (expected.empty() || (failed.empty() && report.code != ExitCode::inconclusive))
+        return first_few(failed) + first_few(expected);
+    return first_few(failed) + (failed.empty() ? "" : "; ") + "expected: " + first_few(expected);
 }
 
 // The kinds of harm of the runs that pass.
