@@ -24,9 +24,11 @@ KNOWN_DIFFERENCES = {
     "controller/eligible-though-it-was-removed":
         "the controller is one of the brokers that stand still, and takes no reassignment",
     "controller/life-that-was-not-meant":
-        "the leader is the controller: it hears of no shutdown, and crashes before a session ends",
+        "the leader is the controller, misses the follower's shutdown, and crashes before the "
+        "follower's session expires",
     "controller/proposal-from-before-a-return":
-        "the controller is cut off from the ensemble, and misses the return that triggers a step",
+        "the controller is cut off from ZooKeeper when broker 3 registers again, so a step's "
+        "trigger never fires",
     "directories/flush-fails-at-shutdown":
         "nobody is eligible beside the ISR, and the last of it loses what it has not flushed",
     "directories/stopped-before-it-had-loaded":
@@ -34,7 +36,8 @@ KNOWN_DIFFERENCES = {
     "replication/ahead-of-an-unclean-leader":
         "a broker that starts while nobody is the controller knows no topic to configure",
     "replication/epoch-without-a-record":
-        "the controller is the isolated leader, so no client learns of it, and it has no surplus",
+        "the isolated leader is also the controller, so no client learns of its election and it "
+        "has no records to truncate",
     "replication/isr-shrinks-and-nobody-notices":
         "who shuts down is stopped first, and the ISR is written to a slow ensemble afterwards",
     "replication/isr-shrinks-behind-a-slow-follower":
@@ -44,7 +47,7 @@ KNOWN_DIFFERENCES = {
     "replication/power-loss-of-all-replicas":
         "a leader that nobody has missed goes on in its epoch, though its log has lost its end",
     "replication/truncation-designs":
-        "the partitions are shorter than the shortest session, so no leader changes",
+        "the network partitions are shorter than the minimum session timeout, so no leader changes",
     "transactions/marker-lost-with-its-leader":
         "the controller is the follower that the leader cannot reach, and stays in the ISR",
 }
