@@ -34,6 +34,14 @@ static bool describes_metadata_record(Observation const& observation)
         observation);
 }
 
+// A scripted application can go on after a fatal error.
+static bool has_stopped_consumer(ClientError const& error, Process const& client, sim::Instant now)
+{
+    Reader const* const reader = client.as<Reader>();
+    return error.fatal && error.call == "poll" && reader != nullptr &&
+           reader->activity(now) == ConsumerActivity::closing;
+}
+
 void Cluster::listen(Listener listener, sim::Telling telling)
 {
     ear_.listener = std::move(listener);
@@ -304,6 +312,10 @@ void Cluster::give_observations(NodeId node)
             Actions(*this).lifecycle.start_later(node, sim::Duration{1'000'000'000});
         if (holds_alternative<ClientFinished>(observation) && parts.links.any())
             parts.figures.outages().disturbed(time);
+        // Such a consumer revokes no partitions, and can take 30 s to close.
+        if (auto const* error = get_if<ClientError>(&observation);
+            error != nullptr && has_stopped_consumer(*error, engine_->process(node), time))
+            parts.figures.gone(time, error->client);
         if (auto const* rejection = get_if<ProduceError>(&observation))
             record_rejection(rejection->error, rejection->partition.topic, situation(),
                              parts.figures.limits());

@@ -70,7 +70,8 @@ def find_tenures(case, events, problems):
     tenures, current, losses = [], {}, set()
     for one in events:
         kind, client, time = one["event"], one["client"], one["time"]
-        if kind in ("killed", "closed", "exited"):
+        is_fenced = (one.get("call"), one.get("name")) == ("poll", "FENCED_INSTANCE_ID")
+        if is_fenced or kind in ("killed", "closed", "exited"):
             for key in [key for key in current if key[0] == client]:
                 current.pop(key).end = time
         if kind not in ("assigned", "revoked", *POSITION_EVENTS):

@@ -33,7 +33,7 @@ void GroupFigures::see(sim::Instant now, Observation const& fact)
         if (!groups_.is_member(finished->client))
             return;
         Group& group = groups_.of_client(finished->client);
-        // After a fatal error, it has not revoked its partitions.
+        // If close() timed out, it has not revoked its partitions.
         for (auto& [id, partition] : group.partitions)
             partition.release(now, finished->client);
         group.stopped.erase(finished->client);  // It does not wait for new partitions.
