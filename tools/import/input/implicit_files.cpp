@@ -82,7 +82,7 @@ void blank_bare_names(InputFile& file, std::span<InputFile const> others, Facts&
     for (Setting const& setting : parse_env_file(file.text, {file.name, 1}, BareNames::keep)) {
         if (setting.reason != inherited_variable)
             continue;
-        lines.at(static_cast<std::size_t>(setting.origin.line - 1)) = {};
+        lines.at(static_cast<std::size_t>(setting.origin.line - 1)) = "";
         if (setting.key.starts_with("KAFKA_") && is_service_env_file(file, others))
             facts.notes.push_back({setting.origin, doubts_all("write NAME=VALUE"),
                                    printable_key(setting.key),
