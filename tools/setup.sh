@@ -60,6 +60,7 @@ browser cmd:chromium             chromium            chromium            chromiu
 firefox cmd:firefox              firefox-esr         firefox             firefox         firefox-esr   MozillaFirefox         -
 clang llvm:clang++               clang-22            clang               clang           clang         clang                  -
 sanitizers runtime:address       libclang-rt-22-dev  compiler-rt         compiler-rt     compiler-rt   -                      -
+sanitizers llvm:llvm-symbolizer  llvm-22             llvm                llvm            llvm          llvm                   -
 profile counts:clang++           libclang-rt-22-dev  compiler-rt         compiler-rt     compiler-rt   -                      -
 profile llvm:llvm-profdata       llvm-22             llvm                llvm            llvm          llvm                   -
 optimize llvm:ld.lld             lld-22              lld                 lld             lld           lld                    -
