@@ -47,7 +47,8 @@ def main() -> None:
             if arguments.fault and min(abs(test - 10), abs(test - arguments.tests)) <= WINDOW // 2:
                 server.step("pause", "broker:3", **{"for": "1ms"})
             if not arguments.keep_topics:
-                client.delete_topic()
+                # delete_topic() probes with invalid batches, whose notice forces the final checks.
+                client.call(1, "DeleteTopics", 5, topic_names=[client.topic], timeout_ms=30000)
             client.disconnect()
             finished = cpu_ms(server.process.pid)
             assert server.control("/v1/check", {"endOfTest": True})["test"]["passed"]
