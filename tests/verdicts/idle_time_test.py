@@ -1,4 +1,4 @@
-"""A partition is idle from the error that stops its consumer, however long that takes to close."""
+"""A partition is idle from the moment its consumer is fenced, however long closing takes."""
 
 import random
 import sys

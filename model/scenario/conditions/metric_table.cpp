@@ -92,8 +92,8 @@ constexpr auto rows = std::to_array<MetricRow>({
     {"group.partitions.moved", "the number of times a partition moved between group members", total,
      count, group_labels, Need::simulated_group},
     {"group.idle.time",
-     "how long a group's partitions had no consumer between their first assignment and its `stop`, "
-     "summed over all partitions",
+     "how long a group's partitions had no owner between their first assignment and its `stop`, "
+     "summed over all partitions; a stalled or closing consumer is still an owner",
      total, duration, group_labels, Need::simulated_group},
     {"group.records.repeated", "the number of records that a group reprocessed", total, count,
      group_labels, Need::simulated_group},
