@@ -16,8 +16,9 @@ class Cost(NamedTuple):
     megabytes: float
 
 
-def cost_of(command: list[str], folder: str | None = None, cpu_limit: int | None = None) -> Cost:
-    """Runs the command. The exit codes 0 to 2 (pass, fail, inconclusive) are not errors."""
+def cost_of(command: list[str], folder: str | None = None, cpu_limit: int | None = None,
+            codes: tuple[int, ...] = (0, 1, 2)) -> Cost:
+    """Runs the command. By default, it may pass, fail or be inconclusive."""
     def limit_cpu_time() -> None:
         if cpu_limit:
             resource.setrlimit(resource.RLIMIT_CPU, (cpu_limit, cpu_limit))
@@ -32,7 +33,7 @@ def cost_of(command: list[str], folder: str | None = None, cpu_limit: int | None
     if cpu_limit and process.returncode != 0 and cost.seconds >= 0.75 * cpu_limit and (
             process.returncode == -signal.SIGKILL or "Traceback" in output):
         return Cost(max(cost.seconds, cpu_limit), cost.megabytes)
-    if process.returncode not in (0, 1, 2) or "Traceback" in output:
+    if process.returncode not in codes or "Traceback" in output:
         sys.exit(f"{output}{' '.join(command)}: exit code {process.returncode}")
     return cost
 

@@ -57,21 +57,17 @@ def main() -> int:
     for name in [arguments.only] if arguments.only else TARGETS:
         with tempfile.TemporaryDirectory() as folder:
             file = Path(folder, "production.json")
-            report = Path(folder, "result.json")
             if name == "assess":
                 file.write_text(json.dumps(cluster()))
                 command = ["assess", "--out", f"{folder}/findings"]
             else:
                 file.write_text(json.dumps(rebuild(name == "rebuild")))
                 command = ["run"]
-            cost = cost_of([arguments.program, *command, str(file), "--jobs", "1",
-                            "--report", f"json={report}"])
-            code = json.loads(report.read_text())["exitCode"]
+            cost = cost_of([arguments.program, *command, str(file), "--jobs", "1"], codes=(0,))
         target = TARGETS[name]
-        print(f"{name}: {cost.seconds:.0f} CPU s, {cost.megabytes:.0f} MB, exit code {code} "
+        print(f"{name}: {cost.seconds:.0f} CPU s, {cost.megabytes:.0f} MB "
               f"(target: {target.seconds} s, {target.megabytes} MB)")
         is_met &= cost.seconds <= target.seconds and cost.megabytes <= target.megabytes
-        is_met &= code == 0
     return 0 if is_met else 1
 
 
