@@ -35,8 +35,6 @@ def odradek(*arguments, code=None, **options):
     if "input" not in options:
         options.setdefault("stdin", subprocess.DEVNULL)
     options.setdefault("encoding", "utf-8")
-    if IS_SANITIZED:
-        options.pop("timeout", None)  # It is for a release build. Meson still limits the test.
     done = subprocess.run([PROGRAM, *map(str, arguments)], capture_output=True, **options)
     if code is not None and done.returncode not in (code if isinstance(code, tuple) else (code,)):
         raise AssertionError(f"{arguments}: exit code {done.returncode}, expected {code}\n"

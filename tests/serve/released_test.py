@@ -17,7 +17,7 @@ from server import ROOT, Server, odradek
 from wire_client import Connection
 
 # isort: split
-from launcher import LMDB_BACKEND, PROGRAM
+from launcher import IS_SANITIZED, LMDB_BACKEND, PROGRAM
 
 os.environ["ODRADEK_PROGRAM"] = PROGRAM
 sys.path.insert(0, str(ROOT / "tools/integrations/python/src"))
@@ -62,7 +62,9 @@ class ReleaseCase(unittest.TestCase):
                       str(self.root / "serve-data"))
 
     def call(self, codes, *words):
-        done = odradek(*words, cwd=self.root)
+        # A sanitized search takes minutes. Meson still limits the whole test.
+        limit = {"timeout": None} if IS_SANITIZED and words[0] in ("assess", "explore") else {}
+        done = odradek(*words, cwd=self.root, **limit)
         self.assertIn(done.returncode, codes, done)
         self.assertNotIn("ignored: ", done.stderr)
         return done.stdout
