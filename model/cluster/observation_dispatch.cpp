@@ -312,7 +312,7 @@ void Cluster::give_observations(NodeId node)
             Actions(*this).lifecycle.start_later(node, sim::Duration{1'000'000'000});
         if (holds_alternative<ClientFinished>(observation) && parts.links.any())
             parts.figures.outages().disturbed(time);
-        // Such a consumer revokes no partitions, and can take 30 s to close.
+        // A consumer that a fatal error stops revokes no partitions, and can take 30 s to close.
         if (auto const* error = get_if<ClientError>(&observation);
             error != nullptr && has_stopped_consumer(*error, engine_->process(node), time))
             parts.figures.gone(time, error->client);

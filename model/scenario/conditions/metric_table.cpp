@@ -93,7 +93,8 @@ constexpr auto rows = std::to_array<MetricRow>({
      count, group_labels, Need::simulated_group},
     {"group.idle.time",
      "how long a group's partitions had no owner between their first assignment and its `stop`, "
-     "summed over all partitions; a stalled or closing consumer is still an owner",
+     "summed over all partitions; a stalled consumer is an owner until it revokes them, ends or "
+     "has a fatal error",
      total, duration, group_labels, Need::simulated_group},
     {"group.records.repeated", "the number of records that a group reprocessed", total, count,
      group_labels, Need::simulated_group},
